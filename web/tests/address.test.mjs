@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, launch, openPage, servePages, settles, together } from './support/browser.mjs';
 import { choose, listLessons } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -48,7 +49,7 @@ test('an address opens with its signs encoded, as mail programs send it', async 
   }
 });
 
-test('what was done while the browser ignored changes of the address survives a reload', async (t) => {
+test('what was done while the browser ignored changes of the address survives a reload', SLOW, async (t) => {
   // Playwright switches off the limit that every visitor's Chromium has.
   const browser = await launch({ ignoreDefaultArgs: ['--disable-ipc-flooding-protection'] });
   t.after(() => browser.close());
@@ -191,7 +192,7 @@ test('a link that is typed into the address wins over what was kept', async (t) 
   assert.match(page.url(), /#lesson\/clean-election$/);
 });
 
-test('a part of another page leaves its address alone', async (t) => {
+test('a part of another page leaves its address alone', SLOW, async (t) => {
   const host = await servePages({
     '/': `<!doctype html><title>book</title><link rel="icon" href="data:,"><iframe src="${here.dist.url}" width="1366" height="650"></iframe>`,
   });
@@ -209,7 +210,7 @@ test('a part of another page leaves its address alone', async (t) => {
   await watched.assertClean();
 });
 
-test('an address that must not be rewritten does not stop the page', async (t) => {
+test('an address that must not be rewritten does not stop the page', SLOW, async (t) => {
   const context = await here.browser.newContext({ viewport: { width: 1366, height: 650 } });
   t.after(() => context.close());
   await context.addInitScript(() => {
@@ -229,7 +230,7 @@ test('an address that must not be rewritten does not stop the page', async (t) =
   assert.deepEqual(errors, []);
 });
 
-test('a fresh cluster is said in the address in words, and what cannot be read is said', async (t) => {
+test('a fresh cluster is said in the address in words, and what cannot be read is said', SLOW, async (t) => {
   const watched = await open(t, '#servers=3&seed=7&network.loss=5%&at=1s');
   const { page } = watched;
   assert.equal(await page.locator('.stage .server').count(), 3);

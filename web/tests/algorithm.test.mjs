@@ -6,6 +6,7 @@ import { becomes, openPage, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -27,7 +28,7 @@ const PHONE = { width: 390, height: 664, hasTouch: true, isMobile: true };
 const line = (page, id) => page.locator(`[data-line$=".${id}"] > button`);
 const pointed = (page) => page.locator('.logs .is-pointed').evaluateAll((cells) => cells.map((it) => `S${it.parentElement.dataset.server}:${it.dataset.index}`).join(' '));
 
-for (const [name, options, press] of [['mouse', {}, (it) => it.click()], ['keyboard', {}, (it) => it.press('Enter')], ['touch', PHONE, (it) => it.tap()]]) {
+for (const [name, options, press] of sample([['mouse', {}, (it) => it.click()], ['keyboard', {}, (it) => it.press('Enter')], ['touch', PHONE, (it) => it.tap()]])) {
   test(`a line is run to, struck out and restored by ${name}`, async (t) => {
     const page = await openLab(t, here, `${REPAIR};why`, options);
     const button = (label) => page.getByRole('button', { name: label, exact: true });
@@ -85,7 +86,7 @@ test('a line leads back to the last time that it ran', async (t) => {
   assert.match(await page.locator('.clock').textContent(), /^0:00/);
 });
 
-test('an embed opens at its line, and is legible in each language', async (t) => {
+test('an embed opens at its line, and is legible in each language', SLOW, async (t) => {
   for (const locale of Object.values(LOCALES)) {
     const address = `${here.dist.url}?embed&readonly&panels=algorithm,logs&line=append-entries.conflict#${REPAIR}`;
     const watched = await openPage(here.browser, address, { width: 390, height: 1100, locale, ready: '.has-values .is-lit.is-yes' });

@@ -108,7 +108,7 @@ const ROUNDS = [
   ['ko-KR', [['light', { rules: { 'color-contrast': { enabled: false } } }]]],
 ];
 
-for (const [locale, themes] of ROUNDS) {
+for (const [locale, themes] of sample(ROUNDS)) {
   test(`axe finds nothing, in ${locale}`, async (t) => {
     const watched = await openPage(here.browser, here.dist.lab, { locale, reducedMotion: 'reduce', ready: '.stage .server', silence: 0 });
     t.after(() => watched.close());

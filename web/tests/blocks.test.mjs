@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { DIST, becomes, openPage, serveDist, servePages, together } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const SCENARIO = 'raft-scenario 1\ntitle Three\nservers 3\nnetwork loss 1%\n# 5%25; a=b 주석\n\nat 700ms crash S2\n';
@@ -25,7 +26,7 @@ async function site(t, body, files = {}, { isOnDisk = false } = {}) {
   return { watched, embeds, state, error: (place) => embeds.nth(place).getByRole('alert').textContent() };
 }
 
-test('code blocks and files in any encoding show the same run', async (t) => {
+test('code blocks and files in any encoding show the same run', SLOW, async (t) => {
   const { watched, embeds, state } = await site(t, `
     <pre><code class="language-raft"># embed: start=1s title="A run"\n${SCENARIO}</code></pre>
     <pre class="raft" start="1s"><code>${SCENARIO}</code></pre>

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { ELECTED, openPage, settles, together } from './support/browser.mjs';
 import { LOST, breaks } from './support/broken.mjs';
 import { click } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -51,7 +52,7 @@ test('a violation stops play, and reads as a headline and a short story', async 
   await watched.assertClean();
 });
 
-test('each row is a moment to go to, by mouse and by keyboard, and a lamp leads back', async (t) => {
+test('each row is a moment to go to, by mouse and by keyboard, and a lamp leads back', SLOW, async (t) => {
   const watched = await broken(t);
   const { page } = watched;
   const rows = page.locator('.broken li.step > button');
@@ -80,7 +81,7 @@ test('each row is a moment to go to, by mouse and by keyboard, and a lamp leads 
   await watched.assertClean();
 });
 
-test('a replay with the rule on is a branch that stops at the first difference, also after a reload', async (t) => {
+test('a replay with the rule on is a branch that stops at the first difference, also after a reload', SLOW, async (t) => {
   const watched = await broken(t);
   const { page } = watched;
   assert.match(await page.locator('.bar .badge').textContent(), /modified Raft/);
@@ -101,7 +102,7 @@ test('a replay with the rule on is a branch that stops at the first difference, 
   await page.locator('.bar .badge', { hasText: 'modified Raft' }).waitFor();
 });
 
-test('on a phone it is shown at once, and its rows can be touched', async (t) => {
+test('on a phone it is shown at once, and its rows can be touched', SLOW, async (t) => {
   const watched = await openPage(here.browser, here.dist.url + ELECTED, {
     width: 390, height: 844, hasTouch: true, ready: '.stage .server',
   });
@@ -118,7 +119,7 @@ test('on a phone it is shown at once, and its rows can be touched', async (t) =>
   await watched.assertClean();
 });
 
-test('an embed explains it once, whatever its panels', async (t) => {
+test('an embed explains it once, whatever its panels', SLOW, async (t) => {
   for (const panels of ['cluster', 'cluster,why', 'why', 'stage,why', 'algorithm']) {
     const address = `${here.dist.url}?embed&autoplay&speed=1&start=1.4s&panels=${panels}#scenario/${encodeURIComponent(LOST)}`;
     const watched = await openPage(here.browser, address, { ready: '.broken', reducedMotion: 'no-preference' });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, passes, resize, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -51,7 +51,7 @@ const CARDS = [
 ];
 
 for (const mode of ['Auto', 'Manual']) {
-  test(`no card covers Roles or Logs, or moves a button, in ${mode} mode`, async (t) => {
+  test(`no card covers Roles or Logs, or moves a button, in ${mode} mode`, SLOW, async (t) => {
     const page = await openLab(t, here, START);
     await click(page, mode);
     await click(page, 'Send');
@@ -100,7 +100,7 @@ test('a server is selected and highlighted in the ring, Roles and Logs alike', a
 });
 
 for (const height of sample([844, 664])) {
-  test(`a phone of 390×${height} opens on the whole of Logs, and shows the whole of Roles`, async (t) => {
+  test(`a phone of 390×${height} opens on the whole of Logs, and shows the whole of Roles`, SLOW, async (t) => {
     const stuck = run('raft pre-vote on\nat 400ms put balance 2500\nat 500ms crash leader\nat 1s isolate leader\nat 1.1s put x 5\nend 1.5s');
     for (const fragment of [START, stuck]) {
       const page = await openLab(t, here, fragment, { ...PHONE, height });
@@ -115,7 +115,7 @@ for (const height of sample([844, 664])) {
   });
 }
 
-test('a phone keeps its tabs in place, and its logs above a server\'s card', async (t) => {
+test('a phone keeps its tabs in place, and its logs above a server\'s card', SLOW, async (t) => {
   const page = await openLab(t, here, START, { ...PHONE, height: 664 });
   await clickAt(page, '[data-name=server-S1] .track');
   assert.deepEqual(await hidden(page, ['logs']), []);
@@ -245,7 +245,7 @@ test('manual mode shows the newest message with its entries, and drops those of 
   assert.deepEqual(await names(), all);
 });
 
-test('a pointer that arrives 200 ms late still catches its message', async (t) => {
+test('a pointer that arrives 200 ms late still catches its message', SLOW, async (t) => {
   const page = await openLab(t, here, START);
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);

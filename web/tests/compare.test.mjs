@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, openPage, together } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -64,7 +65,7 @@ test('a run is compared with itself and pre-vote, shared, and opened again', asy
   }
 });
 
-test('a wide screen shows both runs at once', async (t) => {
+test('a wide screen shows both runs at once', SLOW, async (t) => {
   const url = `${here.dist.url}#servers=5&seed=7&at=300ms`;
   const watched = await openPage(here.browser, url, { width: 1920, height: 940, ready: '.stage .server' });
   t.after(() => watched.close());

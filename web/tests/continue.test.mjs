@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, together } from './support/browser.mjs';
 import { chooseInPanel, click, openLab } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -108,7 +109,7 @@ const STORAGES = {
 };
 
 for (const [name, prepare] of Object.entries(STORAGES)) {
-  test(`the lab works with ${name} storage`, async (t) => {
+  test(`the lab works with ${name} storage`, SLOW, async (t) => {
     const tab = await visit(await openLab(t, here, START, READY), '#continue', prepare);
     assert.equal(await tab.locator('.notice').count(), 0);
     await click(tab, 'Crash the leader');

@@ -13,7 +13,7 @@ import { DIST, becomes, drawn, openPage, serveDist, together } from './support/b
 import { faults } from './support/faults.mjs';
 import { CODES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -86,7 +86,7 @@ test('the text below a question is blurred until the reader chooses or scrolls p
   }
 });
 
-test('a mistake loads only the pictures nearby, plays to its harm, and is linked with its lesson and its puzzle', async (t) => {
+test('a mistake loads only the pictures nearby, plays to its harm, and is linked with its lesson and its puzzle', SLOW, async (t) => {
   const watched = await open(t, 'course/en/power-cut.html', { pace: 8 });
   const { page, requests } = watched;
   await page.getByRole('link', { name: 'Acknowledges entries before persisting them' }).click();
@@ -109,7 +109,7 @@ const CORE_LESSONS = [
   'why-consensus', 'three-roles', 'clean-election', 'newer-leader', 'way-of-a-command', 'conflicting-logs', 'up-to-date-log', 'cut-off-leader',
 ];
 
-test('each core lesson has a task in its first two screens on a phone', async (t) => {
+test('each core lesson has a task in its first two screens on a phone', SLOW, async (t) => {
   const { page } = await open(t, 'course/en/index.html', { width: 390, height: 664 });
   for (const language of ['en', 'ko', 'zh']) {
     for (const name of CORE_LESSONS) {
@@ -132,7 +132,7 @@ test("a pinned value stands below its server's log, on a phone too", async (t) =
   }
 });
 
-test('a figure plays in place and stops at its picture, also in a second run and in manual mode', async (t) => {
+test('a figure plays in place and stops at its picture, also in a second run and in manual mode', SLOW, async (t) => {
   const roles = (labels) => labels.filter((it) => /^S\d/.test(it)).map((it) => it.match(/^S\d+|leader|follower|candidate|down/g).slice(0, 2).join());
   for (const [name, number] of [['old-entry', 4], ['lossy-link', 6], ['figure-7', 4]]) {
     const watched = await open(t, `course/en/${name}.html`, { pace: 8 });
@@ -163,7 +163,7 @@ test('the player has none of the prose', () => {
   assert.deepEqual(readdirSync(DIST).filter((it) => !['course', 'manual'].includes(it) && read(it).includes(sentence)), []);
 });
 
-test('the article of a teacher plays from its own folder, and folds its answer', async (t) => {
+test('the article of a teacher plays from its own folder, and folds its answer', SLOW, async (t) => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-article-'));
   const lesson = 'raft-scenario 1\nservers 3\nat 600ms crash leader\nnote It crashed.\nask A new one?\nright yes\nwrong no\nat 1.2s\nnote Yes. Two are enough.\n';
   writeFileSync(join(folder, 'a.raft'), lesson);
@@ -216,7 +216,7 @@ test('a reader who saves data gets the page alone', async (t) => {
   assert.deepEqual(watched.requests.map((it) => it.type), ['document', 'font', 'document']);
 });
 
-test('the article and the playground share their progress, and own lessons survive', async (t) => {
+test('the article and the playground share their progress, and own lessons survive', SLOW, async (t) => {
   const { page } = await open(t, '#lesson/split-votes;step.5', { ready: '.front.is-lesson', pace: 8 });
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   const progress = () => page.evaluate(() => JSON.parse(window.localStorage.getItem('raft-playground.lessons')));
@@ -238,7 +238,7 @@ test('the article and the playground share their progress, and own lessons survi
   assert.deepEqual(await page.locator('.course li .choice').allTextContents(), ['Mine']);
 });
 
-test('Learn leads to the articles, Present to the lesson view, and its end back to them', async (t) => {
+test('Learn leads to the articles, Present to the lesson view, and its end back to them', SLOW, async (t) => {
   const { page } = await open(t, '#lab', { ready: '.bar .learn' });
   await page.getByRole('link', { name: 'Learn' }).click();
   await page.locator('a[rel=next]').click();
@@ -252,7 +252,7 @@ test('Learn leads to the articles, Present to the lesson view, and its end back 
   assert.equal(await page.locator('.side [aria-current=page]').textContent(), `2. ${title}`);
 });
 
-test('Play keeps the height, the values and the key of a picture', async (t) => {
+test('Play keeps the height, the values and the key of a picture', SLOW, async (t) => {
   for (const width of [1440, 390]) {
     const { page } = await open(t, 'course/en/snapshots.html', { width, pace: 8 });
     const figure = page.locator('#step-5 .stage');
@@ -268,7 +268,7 @@ test('Play keeps the height, the values and the key of a picture', async (t) => 
   }
 });
 
-test('the figure of a handler plays its own clip, at the height of its picture', async (t) => {
+test('the figure of a handler plays its own clip, at the height of its picture', SLOW, async (t) => {
   const articles = ['ko/up-to-date-log', 'en/clean-election', 'zh/old-entry', 'en/conflicting-logs'];
   for (const [article, width] of sample(articles.flatMap((it) => [[it, 390], [it, 1440]]))) {
     const { page } = await open(t, `course/${article}.html`, { width, pace: 8 });
@@ -284,7 +284,7 @@ test('the figure of a handler plays its own clip, at the height of its picture',
   }
 });
 
-test('the first screen and Share link to the course, and a copy of the player does not', async (t) => {
+test('the first screen and Share link to the course, and a copy of the player does not', SLOW, async (t) => {
   for (const [file, count] of [['', 1], ['index.htm', 0]]) {
     const watched = await openPage(here.browser, 'about:blank');
     t.after(() => watched.close());
@@ -325,7 +325,7 @@ test('a sample passes axe and has no clipped text, on a phone and in the dark to
   }
 });
 
-test('the overview opens with a task, which keeps the clicks that come before its scripts', async (t) => {
+test('the overview opens with a task, which keeps the clicks that come before its scripts', SLOW, async (t) => {
   for (const [width, height] of sample([[1440, 900], [390, 844]])) {
     const watched = await open(t, 'course/en/', { width, height, pace: 8 });
     const { page } = watched;
@@ -349,7 +349,7 @@ test('the overview opens with a task, which keeps the clicks that come before it
   }
 });
 
-test('a later visit keeps a won task, and a reload the credit for reading up to there', async (t) => {
+test('a later visit keeps a won task, and a reload the credit for reading up to there', SLOW, async (t) => {
   const { page } = await open(t, 'course/en/how-raft-works.html', { pace: 8 });
   const figure = page.locator('figure').first();
   for (const name of ['Crash the leader', 'Write x = 2']) await figure.getByRole('button', { name }).click();

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { becomes, openPage, servePages, together } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -67,7 +68,7 @@ async function shownIn(t, frame) {
   };
 }
 
-test('the element, the address, the iframe and the code block are the same figure', async (t) => {
+test('the element, the address, the iframe and the code block are the same figure', SLOW, async (t) => {
   const { clock, digest, choose, field } = await author(t);
   const expected = { title: TITLE, panels: ['roles', 'logs'], range: [550, Math.round(1000 * clock.slice(2))], clock, digest };
 
@@ -116,7 +117,7 @@ async function difference([file, svg]) {
   return pixels(frame, frame.displayHeight).filter((value, at) => Math.abs(value - expected[at]) > 100).length / expected.length;
 }
 
-test('the animated SVG, the GIF, the PNG and the still SVG end with the preview', async (t) => {
+test('the animated SVG, the GIF, the PNG and the still SVG end with the preview', SLOW, async (t) => {
   const { page, choose, field, preview, download } = await author(t);
   const expected = await preview();
   const files = { gif: await download('Download GIF'), png: await download('Download PNG'), svg: await download('Download SVG') };
@@ -175,7 +176,7 @@ test('the offline page and the scenario replay to the digest', async (t) => {
   assert.equal(await embed.evaluate(async (it) => (await it.state()).digest), digest);
 });
 
-test('render adds a picture of the end to the element and to the code block', async (t) => {
+test('render adds a picture of the end to the element and to the code block', SLOW, async (t) => {
   const { clock, choose, field } = await author(t);
   await choose('Web page');
   const html = await field('Code');
@@ -190,7 +191,7 @@ test('render adds a picture of the end to the element and to the code block', as
   assert.equal((await readFile(file, 'utf8')).split(`&gt;, ${clock}</title>`).length, 3);
 });
 
-test('a share link in a small frame is a player with its controls in view, and other screens stay', async (t) => {
+test('a share link in a small frame is a player with its controls in view, and other screens stay', SLOW, async (t) => {
   const { field, digest } = await author(t);
   const [link] = (await field('Link')).split(';');
   const framed = async (src, width, height) => {
@@ -213,7 +214,7 @@ test('a share link in a small frame is a player with its controls in view, and o
   }
 });
 
-test('every figure of an article has a link that opens Share with that figure', async (t) => {
+test('every figure of an article has a link that opens Share with that figure', SLOW, async (t) => {
   const page = await open(t, `${here.dist.url}course/en/cut-off-leader.html`);
   const links = page.getByRole('link', { name: 'Embed this figure' });
   assert.equal(await links.count(), await page.locator('figure').count());

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { becomes, openPage, passes, servePages, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { choose, listLessons } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const LINK = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
@@ -84,7 +85,7 @@ test('the lab prefetches its tools, but no other language and no exercises', asy
   assert.deepEqual(names.filter((it) => ['ko', 'exercises'].includes(it)), []);
 });
 
-test('a link plays without the tools, and a click on one is handled when it arrives', async (t) => {
+test('a link plays without the tools, and a click on one is handled when it arrives', SLOW, async (t) => {
   const { page, answer } = await open(t, LINK, TOOLS);
   await button(page, 'Scenario').dblclick();
   await page.getByRole('status').getByText('Loading…').waitFor();
@@ -95,7 +96,7 @@ test('a link plays without the tools, and a click on one is handled when it arri
   await page.locator('.drawer .cm-content').waitFor();
 });
 
-test('a link plays without the lessons, and one into a lesson waits for them', async (t) => {
+test('a link plays without the lessons, and one into a lesson waits for them', SLOW, async (t) => {
   const { page, answer } = await open(t, LINK, /_lessons\.txt$/);
   await page.locator('[data-name=server-S1]').waitFor();
   await page.evaluate(() => { location.hash = 'lesson/cut-off-leader;lab'; });
@@ -107,7 +108,7 @@ test('a link plays without the lessons, and one into a lesson waits for them', a
   await received.page.locator('.lesson', { hasText: 'A cut-off leader' }).waitFor();
 });
 
-test('keys inject faults before the card arrives, and a menu then opens with the focus', async (t) => {
+test('keys inject faults before the card arrives, and a menu then opens with the focus', SLOW, async (t) => {
   const { page, answer } = await open(t, LINK, /_card\.wasm$/);
   await page.locator('[data-name=server-S2]').click();
   await page.keyboard.press('c');
@@ -118,7 +119,7 @@ test('keys inject faults before the card arrives, and a menu then opens with the
   await page.locator('.lab-card:focus').waitFor();
 });
 
-test('a link that names a tool opens it when it arrives', async (t) => {
+test('a link that names a tool opens it when it arrives', SLOW, async (t) => {
   for (const [words, selector] of [['edit', '.log-editor'], ['search', '.drawer .search-head'], ['status', '.drawer'], ['log', '.drawer']]) {
     const { page, answer } = await open(t, `#servers=3&at=1s;${words}`, /_(tools|import)\.wasm$/);
     await page.locator('[data-name=server-S1]').waitFor();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, resize, settles, together, openTool } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { LOCALES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -30,7 +30,7 @@ async function type(page, name, text) {
   await field.press('Enter');
 }
 
-test('the network drawer cuts ways, turns dials, sets others the same and heals all', async (t) => {
+test('the network drawer cuts ways, turns dials, sets others the same and heals all', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await openTool(page, 'Network');
@@ -99,7 +99,7 @@ test('a tool opens the drawer, takes the focus, and gives it back', async (t) =>
   await watched.assertClean();
 });
 
-test('what can change while it runs does so at once, as an act', async (t) => {
+test('what can change while it runs does so at once, as an act', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await tool(page, 'Settings').click();
@@ -185,7 +185,7 @@ test('a rule is found, switched off and put back; what became of it is said', as
   await watched.assertClean();
 });
 
-test('the run that breaks without a rule is opened, stops where it breaks and tells how', async (t) => {
+test('the run that breaks without a rule is opened, stops where it breaks and tells how', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await page.locator('.stage .is-leader').first().waitFor();
@@ -203,7 +203,7 @@ test('the run that breaks without a rule is opened, stops where it breaks and te
   await watched.assertClean();
 });
 
-test('the rest pending until a new run, which can be undone', async (t) => {
+test('the rest pending until a new run, which can be undone', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await tool(page, 'Settings').click();
@@ -342,7 +342,7 @@ test('a mistake is said at its place, and Run goes there', async (t) => {
   await watched.assertClean();
 });
 
-test('what could come next is offered, from the rows', async (t) => {
+test('what could come next is offered, from the rows', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await tool(page, 'Scenario').click();
@@ -360,7 +360,7 @@ test('what could come next is offered, from the rows', async (t) => {
   await watched.assertClean();
 });
 
-test('a file is opened, and text, link and trace are copied', async (t) => {
+test('a file is opened, and text, link and trace are copied', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -380,7 +380,7 @@ test('a file is opened, and text, link and trace are copied', async (t) => {
   await watched.assertClean();
 });
 
-test('the status of a server says how it is, and is copied', async (t) => {
+test('the status of a server says how it is, and is copied', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   // The others have to hear the new leader first.
@@ -407,7 +407,7 @@ test('the status of a server says how it is, and is copied', async (t) => {
   await watched.assertClean();
 });
 
-test('the cluster over time is drawn up to now, and pressing a plot goes there', async (t) => {
+test('the cluster over time is drawn up to now, and pressing a plot goes there', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   for (let value = 0; value < 3; value += 1) {
@@ -449,7 +449,7 @@ test('a server is frozen and wakes, by button and by key', async (t) => {
   await watched.assertClean();
 });
 
-for (const locale of LOCALES) {
+for (const locale of sample(LOCALES)) {
   test(`every setting can be reached at every size in ${locale}`, async (t) => {
     const watched = await open(t, { locale });
     const { page } = watched;

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -16,7 +17,7 @@ async function open(t, address, options = {}) {
 const STEPS = ['timeout S1', 'timeout S3', 'deliver S1->S2', 'deliver S2->S1', 'deliver S3->S2'];
 const DENIED = encodeURIComponent(`raft-scenario 1\nservers 3\nmanual on\n${STEPS.map((it) => `step ${it}\n`).join('')}note S2 denies.`);
 
-for (const [gesture, options] of [['click', { width: 1280, height: 585 }], ['tap', { width: 390, height: 664, hasTouch: true }]]) {
+for (const [gesture, options] of sample([['click', { width: 1280, height: 585 }], ['tap', { width: 390, height: 664, hasTouch: true }]])) {
   test(`a ${gesture} forges a vote, and the violation offers a replay without it`, async (t) => {
     const watched = await open(t, `#scenario/${DENIED};step.1;lab`, options);
     const { page } = watched;

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { becomes, together } from './support/browser.mjs';
 import { WRITES, sites } from './support/figures.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 const site = sites(here);
@@ -94,7 +94,7 @@ test('the oracle finds the violations of a run, and a seek past them fires the s
 });
 
 for (const seed of sample([1, 2, 3, 4, 5, 6, 7, 8])) {
-  test(`an element follows its model through random steps, with seed ${seed}`, async (t) => {
+  test(`an element follows its model through random steps, with seed ${seed}`, SLOW, async (t) => {
     const pick = picker(`${process.env.SEED} ${seed}`);
     /** The attributes of a new element that opens the same run. */
     const model = { src: pick(RUNS) };

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { DIST, becomes, drawn, openPage, passes, serveDist, servePages, stands, together } from './support/browser.mjs';
 import { CODES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -190,7 +190,7 @@ test('where one may only look, nothing can be pressed that would act', async (t)
   await it.watched.assertClean();
 });
 
-test('ten playgrounds on one page are ten runs, and with load=visible those far below wait until they are near', async (t) => {
+test('ten playgrounds on one page are ten runs, and with load=visible those far below wait until they are near', SLOW, async (t) => {
   const all = Array.from({ length: 10 }, (_, n) => embed(`src="#seed=${n + 1}&at=1s" lang="en" load="visible"`) + '<p class="far"></p>');
   const it = await book(t, (url) => script(url) + all.join(''), { css: '.far { height: 900px }' });
   await frameOf(it.page);
@@ -239,7 +239,7 @@ test('its own address never changes, whatever is done in it', async (t) => {
   await it.watched.assertClean();
 });
 
-test('the way out opens the playground at the same moment of the same run', async (t) => {
+test('the way out opens the playground at the same moment of the same run', SLOW, async (t) => {
   const it = await book(t, (url) => script(url) + embed('start="900ms" lang="en" autoplay'));
   const frame = await frameOf(it.page);
   await ask(it.page, 'act', 'crash S1');
@@ -559,7 +559,7 @@ test('a wrong option is said in the frame, and the rest is shown', async (t) => 
   await it.watched.assertClean();
 });
 
-test('the gallery shows what it says, and leads to the lab', async (t) => {
+test('the gallery shows what it says, and leads to the lab', SLOW, async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}gallery.html`, { width: 900, height: 900 });
   t.after(() => watched.close());
   const { page } = watched;

@@ -8,7 +8,7 @@ import { test } from 'node:test';
 import { becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 import { LESSON, PUZZLE, WRITES, block, build, element, hiddenHeight, sites } from './support/figures.mjs';
 import { stall } from './support/patient.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 const site = sites(here);
@@ -43,7 +43,7 @@ test('a site can load all its embeds on a click, and one can opt out', async (t)
 });
 
 for (const width of sample([1280, 360])) {
-  test(`the player takes the place of the picture without moving the page, at ${width} pixels`, async (t) => {
+  test(`the player takes the place of the picture without moving the page, at ${width} pixels`, SLOW, async (t) => {
     const panels = ['cluster', 'stage', 'cluster,logs', 'roles', 'cluster,lesson,timeline', 'cluster controls=no readonly', 'cluster moving end=1.2s', 'cluster,lesson start=0.84s'];
     const { embeds } = await site(t, panels.map((it) => block(`${it.includes('start=') ? 'src=lesson/cut-off-leader' : LESSON} panels=${it}`)).join(''), { width });
     for (const [place, name] of panels.entries()) {
@@ -80,7 +80,7 @@ function labelsOf(root) {
 }
 
 for (const width of sample([1280, 632, 390])) {
-  test(`the diagram of the player lies on that of the picture, at ${width} pixels`, async (t) => {
+  test(`the diagram of the player lies on that of the picture, at ${width} pixels`, SLOW, async (t) => {
     const stages = ['cut-off-leader start=1.14s', 'three-roles start=612ms', 'forced-recovery start=1.1s', 'changing-members start=820ms'];
     const runs = [...stages.map((it) => `${it} panels=stage`), 'three-roles start=1.1s panels=roles', 'real-systems end=75s start=end panels=timeline'];
     const { embeds } = await site(t, runs.map((it) => block(`src=lesson/${it}`)).join(''), { width, reducedMotion: 'reduce' });
@@ -123,7 +123,7 @@ test('a moving picture has legible text on a phone, clear of the Play button', a
   assert.deepEqual(boxes.filter((it) => it.height < 10 || button.y < it.bottom), []);
 });
 
-test('a player that is taller than its picture grows only off screen or after a click in it', async (t) => {
+test('a player that is taller than its picture grows only off screen or after a click in it', SLOW, async (t) => {
   const panels = ['cluster,rules', 'why', 'cluster height=300'];
   const { page, embeds, state } = await site(t, `${panels.map((it) => block(`${LESSON} panels=${it}`)).join('')}<p style="height: 3000px">`, { height: 1200 });
   const heights = () => embeds.evaluateAll((all) => all.map((it) => it.offsetHeight));
@@ -229,7 +229,7 @@ test('an invalid scenario shows only its error', async (t) => {
   await assert.rejects(state(), /S9/);
 });
 
-test('an embed speaks the language of its page, whatever the reader chose in the lab', async (t) => {
+test('an embed speaks the language of its page, whatever the reader chose in the lab', SLOW, async (t) => {
   const body = `<script>localStorage.setItem('raft-playground.language', 'ko')</script>
     <raft-playground></raft-playground><div lang="ko-KR"><raft-playground></raft-playground></div>
     <div lang="de"><raft-playground></raft-playground></div><iframe src="raft/?embed"></iframe>`;
@@ -271,7 +271,7 @@ test("a default figure shows its scenario's writes, unless its height is fixed",
   assert.match(await embeds.locator('.raft-wide [data-panel=logs]').textContent(), /alice/);
 });
 
-test('a note before the first write does not hide it, and a later note is still the opening moment', async (t) => {
+test('a note before the first write does not hide it, and a later note is still the opening moment', SLOW, async (t) => {
   const early = WRITES.replace('at 300ms', 'at 100ms\nnote Look.\nat 300ms');
   const late = WRITES.replace('end 1s', 'at 600ms\nnote Look.\nend 1s');
   for (const renders of [true, false]) {
@@ -285,7 +285,7 @@ test('a note before the first write does not hide it, and a later note is still 
   }
 });
 
-for (const [width, maxHeight] of [[1280, 585], [390, 800]]) {
+for (const [width, maxHeight] of sample([[1280, 585], [390, 800]])) {
   test(`a puzzle shows its goal before the click, and keeps its height and its buttons in place, at ${width} pixels`, async (t) => {
     const { embeds } = await site(t, `<pre class="raft">${PUZZLE}</pre>`, { width, reducedMotion: 'reduce' });
     const [, goal] = /^goal (\S+ \S+ \S+)/m.exec(PUZZLE);
@@ -329,7 +329,7 @@ test("a server's five moves keep their row when a label grows", async (t) => {
   assert.deepEqual(await lefts(), before);
 });
 
-test('a puzzle without a picture has its height before it loads, on both sides of the breakpoint', async (t) => {
+test('a puzzle without a picture has its height before it loads, on both sides of the breakpoint', SLOW, async (t) => {
   const inline = await readFile(new URL('../../crates/scenario/puzzles/stale-read.raft', import.meta.url), 'utf8');
   const figures = [560, 561, 720].flatMap((width) => [
     element(inline, `style="width: ${width}px"`),

@@ -9,7 +9,7 @@ import { becomes, openPage, resize, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { choose } from './support/lab.mjs';
 import { CODES, LOCALES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -86,7 +86,7 @@ test('a press crashes the leader, the others elect one, and each step is said', 
 });
 
 for (const [number, presses] of [[0, 2], [1, 2], [2, 2], [3, 1]]) {
-  test(`question ${number + 1} is opened, answered and left by keys alone`, async (t) => {
+  test(`question ${number + 1} is opened, answered and left by keys alone`, SLOW, async (t) => {
     const { watched, page, says, offered } = await front(t, { pace: 6, ready: '.front:not(.is-painted)' });
     const door = page.locator('.door').nth(number);
     await door.focus();
@@ -107,7 +107,7 @@ for (const [number, presses] of [[0, 2], [1, 2], [2, 2], [3, 1]]) {
   });
 }
 
-test('the laboratory goes on with the same run, and Back finds the screen as it was', async (t) => {
+test('the laboratory goes on with the same run, and Back finds the screen as it was', SLOW, async (t) => {
   const { page, says, offered } = await front(t);
   await page.locator('.front-act').click();
   await offered();
@@ -172,7 +172,7 @@ test('no text is under 12 px at any size, before and after a crash', async (t) =
   assert.deepEqual(found, []);
 });
 
-test('axe finds nothing, before and after a crash, in both themes and languages', async (t) => {
+test('axe finds nothing, before and after a crash, in both themes and languages', SLOW, async (t) => {
   for (const [locale, colorScheme] of sample([['en-US', 'light'], ['ko-KR', 'dark']])) {
     const { page, button, offered } = await front(t, { locale, colorScheme, pace: 6 });
     assert.deepEqual(await faults(page), []);
@@ -219,7 +219,7 @@ test('nothing is painted before the whole picture is parsed', () => {
   assert.ok(html.lastIndexOf('class="door') < html.indexOf(` id="${id}"`));
 });
 
-test('no sentence and no question moves the picture, at any width', async (t) => {
+test('no sentence and no question moves the picture, at any width', SLOW, async (t) => {
   const jumps = [];
   for (const locale of CODES) {
     const texts = readFileSync(`${LANGUAGES}/${locale}/scene.txt`, 'utf8').replace(/^scene\./gm, '').replace(/\{(server|gone|other).*?\}/g, 'S4').replace(/\{.*?\}/g, '3');

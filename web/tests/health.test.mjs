@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 const sentence = (page) => page.locator('.health-main').textContent();
@@ -101,7 +101,7 @@ test('an embed says the same, and replaces a sentence once it is false', async (
   await watched.page.locator('h2:not(.is-outdated)', { hasText: 'leads term' }).waitFor();
 });
 
-test('in every mode the right column starts at the top, and the cluster with its pending messages has the whole height', async (t) => {
+test('in every mode the right column starts at the top, and the cluster with its pending messages has the whole height', SLOW, async (t) => {
   for (const [width, height] of sample([[1280, 585], [1440, 900], [1920, 1080]])) {
     for (const mode of ['&manual=on', '&manual=on;settings', ';settings', ';text']) {
       const page = await openLab(t, here, `servers=3&seed=7${mode}`, { width, height, ready: '.talk > :is(.drawer, .pending) >> visible=true' });

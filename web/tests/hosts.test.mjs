@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { buildSync } from 'esbuild';
 import { DIST, becomes, openPage, servePages, together } from './support/browser.mjs';
 import { typeOf } from './support/server.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -31,7 +32,7 @@ async function open(t, pages) {
 
 const serversIn = (embed) => embed.evaluate(async (it) => (await it.state()).servers.length);
 
-test('in React, an embed follows the text, the language and the removal of its block', async (t) => {
+test('in React, an embed follows the text, the language and the removal of its block', SLOW, async (t) => {
   const stdin = { contents: APP, loader: 'jsx', resolveDir: import.meta.dirname };
   const [app] = buildSync({ stdin, bundle: true, jsx: 'automatic', write: false }).outputFiles;
   const { page, pageErrors } = await open(t, {
@@ -64,7 +65,7 @@ function bucket() {
   return { ...Object.fromEntries(files), '/': book('/'), '/raft/': DENIED };
 }
 
-test('an embed plays from a host without folder indexes, of the same origin or another', async (t) => {
+test('an embed plays from a host without folder indexes, of the same origin or another', SLOW, async (t) => {
   const same = await open(t, bucket());
   const other = await open(t, { '/': book(same.page.url()) });
   for (const { page } of [same, other]) {

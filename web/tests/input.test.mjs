@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { drawn, openPage, settles, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const RUN = 'servers=5&seed=7&at=1s';
@@ -21,7 +22,7 @@ async function pressAtOnce(keys) {
   return clocks.size;
 }
 
-test('an action is painted before its forecast, which then completes the sentence', async (t) => {
+test('an action is painted before its forecast, which then completes the sentence', SLOW, async (t) => {
   const page = await open(t);
   for (const key of ['2', 'c', '3', 'c', '4']) await page.keyboard.press(key);
 
@@ -40,7 +41,7 @@ test('an action is painted before its forecast, which then completes the sentenc
   await page.locator('.health:not([aria-busy]) .health-other:visible', { hasText: /o write commits/ }).waitFor();
 });
 
-test('repeated steps draw the first and the last position, and lose none', async (t) => {
+test('repeated steps draw the first and the last position, and lose none', SLOW, async (t) => {
   const [slow, fast] = [await open(t), await open(t)];
   const keys = Array(40).fill('ArrowRight');
   for (const key of keys) await slow.keyboard.press(key);
@@ -54,7 +55,7 @@ test('repeated steps draw the first and the last position, and lose none', async
   assert.equal(fast.url(), slow.url());
 });
 
-test('a step keeps the elements of the listing and of the drawings, and reads no layout while it renders', async (t) => {
+test('a step keeps the elements of the listing and of the drawings, and reads no layout while it renders', SLOW, async (t) => {
   const page = await open(t);
   await page.keyboard.press('ArrowRight');
   await page.locator('.handler').waitFor();
@@ -89,7 +90,7 @@ test('a step keeps the elements of the listing and of the drawings, and reads no
   assert.equal(await page.evaluate(() => window.reads), 0);
 });
 
-test('new events keep the rows of the story', async (t) => {
+test('new events keep the rows of the story', SLOW, async (t) => {
   const page = await open(t);
   await page.keyboard.press('2');
   await page.keyboard.press('c');

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
-import { sample } from './support/sample.mjs';
+import { ELECTED, becomes, drawn, openPage, together } from './support/browser.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 import { pretendOffline } from './support/lab.mjs';
 
 /** Twenty-five servers, at 600 ms. */
@@ -63,18 +63,24 @@ test('after a pointer chose the speed, arrows step and do not change it', async 
 test('two digits choose one of more than nine servers', async (t) => {
   const { watched, page } = await open(t, CROWD);
   const selected = () => page.locator('.lab-card.is-selected h3').textContent();
+  // The test sets the time of each key, because a busy machine would press two of them seconds apart.
+  const keysAt = (value) => page.evaluate((value) => {
+    Object.defineProperty(KeyboardEvent.prototype, 'timeStamp', { value, configurable: true });
+  }, value);
+  await keysAt(0);
   await page.keyboard.press('1');
   await drawn(page);
   assert.equal(await selected(), 'S1');
+  await keysAt(800);
   await page.keyboard.press('7');
   await drawn(page);
   assert.equal(await selected(), 'S17');
-  await passes(page, 900);
+  await page.keyboard.press('1');
+  await keysAt(1800);
   await page.keyboard.press('2');
   await page.keyboard.press('0');
   await drawn(page);
   assert.equal(await selected(), 'S20');
-  await passes(page, 900);
   await page.keyboard.press('p');
   await page.keyboard.press('1');
   await page.keyboard.press('2');
@@ -183,7 +189,7 @@ test('keys work while Hangul is typed, and on a French keyboard', async (t) => {
   await watched.assertClean();
 });
 
-test('a lesson that was chosen by keyboard has the focus, and its notes are announced', async (t) => {
+test('a lesson that was chosen by keyboard has the focus, and its notes are announced', SLOW, async (t) => {
   const { watched, page } = await open(t, ELECTED);
   await pretendOffline(page);
   await page.keyboard.press('l');
@@ -226,7 +232,7 @@ test('Escape leaves the client’s line, and the space bar plays again', async (
 });
 
 for (const [width, height, locale] of sample([[1366, 650, 'en-US'], [1280, 585, 'ko-KR'], [320, 700, 'en-US']])) {
-  test(`the end of a lesson has room for where it leads, at ${width}×${height} in ${locale}`, async (t) => {
+  test(`the end of a lesson has room for where it leads, at ${width}×${height} in ${locale}`, SLOW, async (t) => {
     const { watched, page } = await open(t, '#lesson/leader-crashes;lab', { width, height, locale, pace: 6 });
     const onward = page.locator('.turn .primary');
     await onward.waitFor();
@@ -291,7 +297,7 @@ test('on a phone several servers are chosen from the cluster’s card, and no bu
   await watched.assertClean();
 });
 
-test('the focus stays in the cluster when its button is replaced or disabled', async (t) => {
+test('the focus stays in the cluster when its button is replaced or disabled', SLOW, async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}#servers=5&seed=7&at=200ms`, { ready: '.panel.cluster .server' });
   t.after(() => watched.close());
   const { page } = watched;

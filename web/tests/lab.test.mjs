@@ -6,13 +6,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { becomes, drawn, resize, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { chooseInPanel, click, openLab } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const RUN = 'servers=5&seed=7&at=1s';
 const clock = (page) => page.locator('.clock').textContent();
 const down = (page) => page.locator('.stage .server.is-down').count();
 
-test('the lab has the leader’s card, the site’s links and at most 25 other fixed controls', async (t) => {
+test('the lab has the leader’s card, the site’s links and at most 25 other fixed controls', SLOW, async (t) => {
   const page = await openLab(t, here, RUN, { width: 1440, height: 900, ready: '.lab-card' });
   const controls = page.locator(':is(a, button, input, select, summary):not(.word, .earlier, .section, .lamp, table *, .why *, .site-links *)').filter({ visible: true });
   const names = await controls.evaluateAll((all) => all.map((it) => it.ariaLabel ?? it.textContent));
@@ -25,7 +26,7 @@ test('the lab has the leader’s card, the site’s links and at most 25 other f
   assert.equal(await down(page), 1);
 });
 
-test('the lab keeps playing when it is opened from the first screen', async (t) => {
+test('the lab keeps playing when it is opened from the first screen', SLOW, async (t) => {
   const page = await openLab(t, here, 'start', { ready: '.front:not(.is-painted)' });
   await page.getByRole('link', { name: 'Lab', exact: true }).click();
   await page.locator('.timeline').getByRole('button', { name: 'Pause' }).waitFor();
@@ -42,7 +43,7 @@ test('the log table shows all five servers in a small window', async (t) => {
   }
 });
 
-test('Back closes the view that was opened last, and keeps the crash before it', async (t) => {
+test('Back closes the view that was opened last, and keeps the crash before it', SLOW, async (t) => {
   const page = await openLab(t, here, RUN);
   await click(page, 'Crash the leader');
   for (const [name, selector] of [['Edit logs', '.log-editor'], ['Settings', '.drawer'], ['Share', 'dialog[open]']]) {
@@ -68,7 +69,7 @@ test('Escape and a click outside close the menu of Logs', async (t) => {
   }
 });
 
-test('the run follows the scenario text, a line leads to its moment, and a lesson can be presented', async (t) => {
+test('the run follows the scenario text, a line leads to its moment, and a lesson can be presented', SLOW, async (t) => {
   const page = await openLab(t, here, `${RUN};text`, { width: 1440, height: 900 });
   const editor = editorOf(page);
   await editor.fill('raft-scenario 1\nservers 3\nat 700ms crash S2\nnote S2 is down.\n');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, passes, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 const DIVERGED = `scenario/${encodeURIComponent(`raft-scenario 1
@@ -16,7 +17,7 @@ at 300ms put new 1
 end 400ms
 `)}`;
 
-for (const [width, height, lanes] of [[1440, 900, 5], [390, 664, 5], [1280, 585, 5], [1024, 585, 1]]) {
+for (const [width, height, lanes] of sample([[1440, 900, 5], [390, 664, 5], [1280, 585, 5], [1024, 585, 1]])) {
   test(`the steps of a repair appear in order at ${width}×${height}`, async (t) => {
     const page = await openLab(t, here, DIVERGED, { width, height, reducedMotion: 'reduce' });
     await page.keyboard.press('End');
@@ -49,7 +50,7 @@ for (const [width, height, lanes] of [[1440, 900, 5], [390, 664, 5], [1280, 585,
   });
 }
 
-test('a phone writes to a stale leader from its card, and has Pin and the legend in the menus', async (t) => {
+test('a phone writes to a stale leader from its card, and has Pin and the legend in the menus', SLOW, async (t) => {
   const page = await openLab(t, here, DIVERGED, { width: 390, height: 664, hasTouch: true, reducedMotion: 'reduce' });
   await page.keyboard.press('End');
   await page.locator('.logs tbody th').first().tap();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, passes, together } from './support/browser.mjs';
 import { chooseInPanel } from './support/lab.mjs';
 import { CODES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -15,7 +15,7 @@ async function open(t, fragment, options = {}) {
   return watched;
 }
 
-test('a browser gets its own language, and downloads no other', async (t) => {
+test('a browser gets its own language, and downloads no other', SLOW, async (t) => {
   for (const [locale, code, heading] of [['zh-CN', 'zh', '集群'], ['zh-Hans-SG', 'zh', '集群'], ['en-US', 'en', 'Cluster']]) {
     const { page } = await open(t, '#lab', { locale });
     await page.getByRole('heading', { name: heading, exact: true }).waitFor();
@@ -58,7 +58,7 @@ test('a key that confirms or cancels a composition neither saves nor closes a no
   await watched.assertClean();
 });
 
-test('a composition in the request field survives a playing run, and is sent only when complete', async (t) => {
+test('a composition in the request field survives a playing run, and is sent only when complete', SLOW, async (t) => {
   const { page } = await open(t, '#lab');
   const [field, requests] = [page.locator('.client input'), page.locator('.client .command')];
   const ime = await page.context().newCDPSession(page);

@@ -6,7 +6,7 @@ import { ELECTED, becomes, drawn, openPage, together, openTool } from './support
 import { listLessons } from './support/lab.mjs';
 import { marked } from './support/marked.mjs';
 import { editorOf } from './support/editor.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -24,7 +24,7 @@ async function open(t, fragment = ELECTED, options = {}) {
   };
 }
 
-test('a question is answered by a server, by a button and by a key, and the run shows who was right', async (t) => {
+test('a question is answered by a server, by a button and by a key, and the run shows who was right', SLOW, async (t) => {
   const answer = async (press, yours) => {
     const { page, button, place, clean } = await open(t, '#lesson/up-to-date-log;lab');
     await button('Next').click();
@@ -46,7 +46,7 @@ test('a question is answered by a server, by a button and by a key, and the run 
   await answer((page) => page.keyboard.press('2'), 'S2');
 });
 
-test('a task is done by acting on the cluster, and can be begun again', async (t) => {
+test('a task is done by acting on the cluster, and can be begun again', SLOW, async (t) => {
   const { page, button, place, clean } = await open(t, '#lesson/majorities;lab');
   for (let note = 2; note <= 6; note += 1) {
     await button('Next').click();
@@ -113,7 +113,7 @@ const isInSight = (element) => {
 };
 
 for (const [width, height] of sample([[1280, 585], [1366, 650]])) {
-  test(`beside an open tool every answer is in sight, and so is a mistake, at ${width}×${height}`, async (t) => {
+  test(`beside an open tool every answer is in sight, and so is a mistake, at ${width}×${height}`, SLOW, async (t) => {
     const { page, button, noErrors } = await open(t, '#lesson/way-of-a-command;lab', { width, height });
     await openTool(page, 'Rules');
     await page.locator('.answers button').first().waitFor();

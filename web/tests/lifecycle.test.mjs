@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { DIST, becomes, passes, together } from './support/browser.mjs';
 import { LESSON, WRITES, block, element, sites } from './support/figures.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const site = sites(here);
@@ -13,7 +14,7 @@ const TASK = readFileSync(new URL('../../crates/scenario/lessons/tasks/majority.
 
 const move = (embed) => embed.evaluate((it) => document.body.append(it));
 
-test('a figure that nobody sees downloads no player, until it is seen or a script calls it', async (t) => {
+test('a figure that nobody sees downloads no player, until it is seen or a script calls it', SLOW, async (t) => {
   const figure = element(WRITES);
   const body = `<div hidden>${figure}</div><details>${figure}</details><section style="opacity: 0">${figure}</section>
     <p style="height: 3000px"></p>${figure}<p style="height: 3000px"></p>${figure}`;
@@ -42,7 +43,7 @@ test('a move keeps an action that has just succeeded, and plays on', async (t) =
   await becomes(state, ({ playing }) => playing);
 });
 
-test("a move keeps the reader's fault and Start again, which takes it back", async (t) => {
+test("a move keeps the reader's fault and Start again, which takes it back", SLOW, async (t) => {
   const body = '<raft-playground src="lesson/way-of-a-command" panels="stage" start="430ms" end="430ms"></raft-playground>';
   const { embeds, state } = await site(t, body, { renders: false, reducedMotion: 'reduce' });
   const opened = await state();
@@ -56,7 +57,7 @@ test("a move keeps the reader's fault and Start again, which takes it back", asy
   await becomes(state, ({ digest }) => digest === opened.digest);
 });
 
-test('a move keeps an opened task, whose buttons still work, and the moves of a puzzle', async (t) => {
+test('a move keeps an opened task, whose buttons still work, and the moves of a puzzle', SLOW, async (t) => {
   const { page, embeds, state } = await site(t, element(WRITES), { renders: false, reducedMotion: 'reduce' });
   await embeds.evaluate((it, text) => it.open(text), TASK);
   await move(embeds);

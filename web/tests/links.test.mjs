@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import axe from 'axe-core';
 import { becomes, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -22,7 +23,7 @@ async function assertInView(locator, height) {
   assert.ok(box.y >= 0 && box.y + box.height <= height, JSON.stringify(box));
 }
 
-test("the link that Share gives for a task has its author's buttons and words, within a phone's screen", async (t) => {
+test("the link that Share gives for a task has its author's buttons and words, within a phone's screen", SLOW, async (t) => {
   const lab = await openLab(t, here, `scenario/${encodeURIComponent(TASK)};text`);
   await click(lab, 'Share');
   await lab.getByText('The link opens the task, with its buttons.').waitFor();

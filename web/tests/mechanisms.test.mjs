@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ELECTED, becomes, drawn, openPage, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -31,7 +32,7 @@ async function open(t, fragment = ELECTED) {
 
 const play = (page) => page.getByRole('button', { name: 'Play', exact: true }).click();
 
-test('a follower too far behind is seen being caught up by a snapshot, chunk by chunk', async (t) => {
+test('a follower too far behind is seen being caught up by a snapshot, chunk by chunk', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await page.locator('[data-name=tool-text]').click();
@@ -141,7 +142,7 @@ async function settled(page) {
   await page.locator('.requests', { hasText: 'acknowledged' }).waitFor();
 }
 
-test('how a read is answered is chosen in the console', async (t) => {
+test('how a read is answered is chosen in the console', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   await settled(page);
@@ -248,7 +249,7 @@ at ${crash}ms crash S1
 end 900ms
 `;
 
-test('what is asked again after a lost answer is done twice without sessions, and once with them', async (t) => {
+test('what is asked again after a lost answer is done twice without sessions, and once with them', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   const run = async (text) => {

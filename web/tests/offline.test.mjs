@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { readFolder, workerScript } from '../build/worker.mjs';
 import { DIST, becomes, serveDist, together } from './support/browser.mjs';
 import { choose } from './support/lab.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -73,7 +74,7 @@ test('what was loaded once opens without a network, at any link, and asks nobody
   assert.deepEqual(failed, []);
 });
 
-test('a language is kept only for its readers, also across a new build', async (t) => {
+test('a language is kept only for its readers, also across a new build', SLOW, async (t) => {
   const { dist, folder, context } = await host(t);
   const page = await context.newPage();
   const korean = () => page.evaluate(async () => Promise.all((await caches.keys()).map(async (name) =>
@@ -122,7 +123,7 @@ test('a host that knows the page by its folder alone locks nobody out', async (t
   await there(page);
 });
 
-test('a new build waits while a page of the old one is open, and then takes its place whole', async (t) => {
+test('a new build waits while a page of the old one is open, and then takes its place whole', SLOW, async (t) => {
   const { dist, folder, context } = await host(t);
   const page = await context.newPage();
   await page.goto(dist.lab);
@@ -155,7 +156,7 @@ test('a new build waits while a page of the old one is open, and then takes its 
   await becomes(() => kept(other), (names) => names.length === 1 && names[0] !== first);
 });
 
-test('a build that has arrived in part is not kept', async (t) => {
+test('a build that has arrived in part is not kept', SLOW, async (t) => {
   const { dist, folder, context } = await host(t);
   const page = await context.newPage();
   await page.goto(dist.lab);
@@ -258,7 +259,7 @@ const install = (page) => page.evaluate(async () => {
   return worker.state;
 });
 
-test('a new build that never installs does not leave visitors on the old one', async (t) => {
+test('a new build that never installs does not leave visitors on the old one', SLOW, async (t) => {
   const { dist, folder, context } = await host(t);
   const page = await context.newPage();
   await page.goto(dist.lab);

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { DIST, openPage, settles, stands, together } from './support/browser.mjs';
 import { editorOf } from './support/editor.mjs';
 import { faults } from './support/faults.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -63,7 +63,7 @@ test('two typed lines elect a leader, and the vote fails twice more before it ho
   clean();
 });
 
-test('on a phone the log and the commit are solved by choosing lines', async (t) => {
+test('on a phone the log and the commit are solved by choosing lines', SLOW, async (t) => {
   const { page, press, says, clean } = await open(t, '#own/2', { width: 390, height: 844, hasTouch: true });
   await press('Run my code');
   await press('Never truncate');
@@ -178,7 +178,7 @@ test('the caret follows a failure into another section', async (t) => {
   await page.getByText('requestVote({').waitFor();
 });
 
-test('a reload in the lab keeps every branch of own code, and a button leads back to the code', async (t) => {
+test('a reload in the lab keeps every branch of own code, and a button leads back to the code', SLOW, async (t) => {
   const { page, press } = await open(t, '#own');
   await press('Run my code');
   await press('See the whole run in the lab');
@@ -271,7 +271,7 @@ test('code survives a second tab, Start over and a reload, and full storage give
   await page.getByText('// long long').waitFor();
 });
 
-test('console output and an exception show in the exercise and in the lab', async (t) => {
+test('console output and an exception show in the exercise and in the lab', SLOW, async (t) => {
   const { page, press, says, editor, clean } = await open(t, '#own');
   await editor.fill((await editor.code()).replace('\n\n', '\nconsole.log("asked by", new Set([candidate]))\nif (/2/.test(candidate)) votedFor\n'));
   await press('Run my code');
@@ -285,7 +285,7 @@ test('console output and an exception show in the exercise and in the lab', asyn
   clean();
 });
 
-test('the built-ins that raft-lab has work in the page too', async (t) => {
+test('the built-ins that raft-lab has work in the page too', SLOW, async (t) => {
   const { page, press, says } = await open(t, '#own/all');
   for (const name of ['private-fields', 'top-level-state', 'commit-on-all', 'durable-commit', 'factory-closure', 'immutable-log', 'sticky-follower']) {
     await page.locator('[type=file]').setInputFiles(fileURLToPath(new URL(`../../crates/sim-user-server/tests/servers/${name}.js`, import.meta.url)));
@@ -294,7 +294,7 @@ test('the built-ins that raft-lab has work in the page too', async (t) => {
   }
 });
 
-test('an exception while the lab is playing leads to its line, and is tried again', async (t) => {
+test('an exception while the lab is playing leads to its line, and is tried again', SLOW, async (t) => {
   const { page, press, says, editor } = await open(t, '#own/all');
   await editor.fill(`let beats = 0\n${(await editor.code()).replace('heartbeat() {', '$& if (++beats === 16) throw new Error("late")')}`);
   await press('Run my code');

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { ELECTED, drawn, inFlight, launch, openPage, resize, serveDist, openTool } from './support/browser.mjs';
 import { chooseInPanel } from './support/lab.mjs';
 import { CODES, LOCALES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const REAL_TIME = '30';
 const LEADER = '.stage .is-leader';
@@ -322,7 +322,7 @@ test('a shared link opens in a fresh profile at the same moment with the same di
   await there.clean();
 });
 
-test('a broken or newer link is said beside a working cluster', async (t) => {
+test('a broken or newer link is said beside a working cluster', SLOW, async (t) => {
   const links = [
     ['#not-a-link', /damaged.*character.*new cluster/i],
     ['#AAAAAAAA', /changed, lost or added/i],
@@ -338,7 +338,7 @@ test('a broken or newer link is said beside a working cluster', async (t) => {
   }
 });
 
-test('Next leads to the second note of a lesson, in every language', async (t) => {
+test('Next leads to the second note of a lesson, in every language', SLOW, async (t) => {
   const notes = new Set();
   for (const [locale, next] of [['en-US', 'Next'], ['ko-KR', '다음'], ['zh-CN', '下一步']]) {
     const { page, button, clean } = await open(t, '#lesson/stale-read;lab', { locale, pace: 6 });

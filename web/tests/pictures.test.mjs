@@ -7,6 +7,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { drawn, openPage, stands, together } from './support/browser.mjs';
 import { paintedCells, paintedShapes } from './support/painted.mjs';
+import { sample } from './support/sample.mjs';
 
 const path = (name) => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 const lab = (...words) => execFileSync(path('target/debug/raft-lab'), words, { encoding: 'utf8' }).trim();
@@ -86,7 +87,7 @@ async function differences({ page, picture }) {
   return found;
 }
 
-for (const [position, file] of readdirSync(CORPUS).entries()) {
+for (const [position, file] of sample([...readdirSync(CORPUS).entries()])) {
   test(`the page and the picture of ${file} agree`, async (t) => {
     assert.deepEqual(await differences(await open(t, file, position % 2 ? 'dark' : 'light')), []);
   });

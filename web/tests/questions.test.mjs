@@ -144,7 +144,7 @@ function isOnScreen(element) {
   return element.contains(document.elementFromPoint(left + width / 2, bottom - 3));
 }
 
-for (const [question, [build, values, card]] of Object.entries(QUESTIONS)) {
+for (const [question, [build, values, card]] of sample(Object.entries(QUESTIONS))) {
   test(`question ${question}`, async (t) => {
     const watched = await openPage(here.browser, `${here.dist.url}#servers=3&seed=7`, { ready: '.stage .server', reducedMotion: 'reduce', silence: 0 });
     t.after(() => watched.close());

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, together } from './support/browser.mjs';
 import { click, openLab } from './support/lab.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -28,7 +28,7 @@ test('a link starts the search, and its counterexample plays', async (t) => {
   }
 });
 
-test('q moves the focus to the question, and the answer No keeps its bounds folded away', async (t) => {
+test('q moves the focus to the question, and the answer No keeps its bounds folded away', SLOW, async (t) => {
   const page = await open(t, 'servers=3&manual=on');
   await page.keyboard.press('q');
   await page.waitForFunction(() => document.activeElement?.closest('.drawer') && document.querySelector('.search'));
@@ -44,7 +44,7 @@ test('q moves the focus to the question, and the answer No keeps its bounds fold
   while (page.workers().length > 0) await drawn(page);
 });
 
-test('the lesson on Figure 8 ends with questions at (c) and (e), and Back returns to it', async (t) => {
+test('the lesson on Figure 8 ends with questions at (c) and (e), and Back returns to it', SLOW, async (t) => {
   const page = await open(t, 'lesson/old-entry', { ready: '.telling', reducedMotion: 'reduce', pace: 8 });
   const ask = page.getByRole('button', { name: 'Ask at Figure 8 (c)' });
   while (!(await ask.isVisible())) {
@@ -58,7 +58,7 @@ test('the lesson on Figure 8 ends with questions at (c) and (e), and Back return
   await shows(page, 'Can entry 2, from term 1, still be lost?');
 });
 
-test('a reload answers the question again', async (t) => {
+test('a reload answers the question again', SLOW, async (t) => {
   const page = await open(t, 'servers=3&seed=7&at=1s&rules.off=keeps-vote');
   await click(page, 'Analyze');
   await click(page, 'Search');
@@ -68,7 +68,7 @@ test('a reload answers the question again', async (t) => {
   await shows(page, 'Play it');
 });
 
-test('the random search answers alone in a cluster with snapshots, and its run plays', async (t) => {
+test('the random search answers alone in a cluster with snapshots, and its run plays', SLOW, async (t) => {
   const page = await open(t, 'servers=3&at=1s&raft.snapshot-every=50&rules.off=up-to-date-log;search');
   await shows(page, 'The random search answers alone');
   await click(page, 'Play it');

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { becomes, openPage, passes, together } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -29,7 +30,7 @@ test('on a loopback address, Share says so and starts with pictures', async (t) 
   await page.getByText('This page is not public').waitFor();
 });
 
-test('the preview of a lesson shows its step, or its beginning', async (t) => {
+test('the preview of a lesson shows its step, or its beginning', SLOW, async (t) => {
   const first = await preview((await share(t, 'lesson/cut-off-leader;lab')).page);
   const { page } = await share(t, 'lesson/cut-off-leader;step.3;lab');
   assert.notEqual(await preview(page), first);
@@ -37,7 +38,7 @@ test('the preview of a lesson shows its step, or its beginning', async (t) => {
   await becomes(() => preview(page), (it) => it === first);
 });
 
-test('the range moves by key and by pointer, the preview plays it, and nothing else moves', async (t) => {
+test('the range moves by key and by pointer, the preview plays it, and nothing else moves', SLOW, async (t) => {
   const { watched, page } = await share(t, FAILOVER, { width: 1366, height: 650 });
   const dialog = page.getByRole('dialog');
   const [from, to] = ['From', 'To'].map((name) => dialog.getByRole('slider', { name }));
@@ -96,7 +97,7 @@ test('a GIF loads its encoder on demand, shows its progress, and can be cancelle
   await watched.assertClean();
 });
 
-test('the PNG shows the current moment, in a file and on the clipboard', async (t) => {
+test('the PNG shows the current moment, in a file and on the clipboard', SLOW, async (t) => {
   const { watched, page, download } = await share(t, 'lesson/cut-off-leader;lab', { permissions: ['clipboard-read', 'clipboard-write'] });
   const first = await download('Download PNG');
   assert.deepEqual([first.name, first.bytes.toString('latin1', 1, 4), first.bytes.readUInt32BE(16)], ['a-cut-off-leader.png', 'PNG', 1280]);
@@ -122,7 +123,7 @@ test('a browser without a clipboard is told to download the PNG', async (t) => {
   await page.getByText('Use Download PNG instead.').waitFor();
 });
 
-test('a link of more than 2,000 characters comes with a file', async (t) => {
+test('a link of more than 2,000 characters comes with a file', SLOW, async (t) => {
   const scenario = (count) => {
     const notes = Array.from({ length: count }, (_, at) => `at ${at + 1}ms\nnote Number ${(at + 1) ** 7} of a long lesson.\n`);
     return `scenario/${encodeURIComponent(`raft-scenario 1\ntitle Long\nservers 3\n${notes.join('')}`)}`;

@@ -6,7 +6,7 @@ import { becomes, openPage, settles, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -33,7 +33,7 @@ const hidden = (page) => page.evaluate(() => [...document.querySelectorAll('.tel
     return window.innerWidth < right || !one.contains(document.elementFromPoint((left + right) / 2, bottom - 3));
   }).map((one) => one.textContent));
 
-test('a server answers by keyboard, and the lab has the same step, also after a reload', async (t) => {
+test('a server answers by keyboard, and the lab has the same step, also after a reload', SLOW, async (t) => {
   const { watched, page, button } = await open(t, '#lesson/up-to-date-log');
   await skip(page, 1);
   assert.deepEqual(await faults(page), []);
@@ -49,7 +49,7 @@ test('a server answers by keyboard, and the lab has the same step, also after a 
   await page.locator('.telling-turn').getByText('3 of 5').waitFor();
 });
 
-test('on a phone a goal is reached by three taps, with goal and success in sight', async (t) => {
+test('on a phone a goal is reached by three taps, with goal and success in sight', SLOW, async (t) => {
   const { watched, page, button } = await open(t, '#lesson/majorities', { width: 390, height: 844, hasTouch: true, colorScheme: 'dark' });
   await skip(page, 5);
   assert.deepEqual([await hidden(page), await faults(page)], [[], []]);
@@ -139,7 +139,7 @@ test('on a phone, every fault of every server can be read', async (t) => {
   assert.deepEqual(await page.evaluate(illegibleText), []);
 });
 
-test('the label of a faulty link covers no server', async (t) => {
+test('the label of a faulty link covers no server', SLOW, async (t) => {
   const candidates = (...ids) => ids.flatMap((id) => [`disk ${id} stalled`, `timeout ${id}`]);
   const cases = [
     [...candidates('S2'), 'cut S1->S4', 'cut S3->S5'],

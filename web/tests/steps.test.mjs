@@ -7,7 +7,7 @@ import { becomes, drawn, openPage, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { LOCALES } from './support/languages.mjs';
 import { illegibleText } from './support/legible.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -33,7 +33,7 @@ const goTo = (page, step) => page.evaluate(async (wanted) => {
 /** English in a wide and a narrow window, and every language on a phone. */
 const VIEWS = [[LOCALES[0], 1440, 900], [LOCALES[0], 1100, 720], ...LOCALES.map((locale) => [locale, 390, 844])];
 
-for (const [locale, width, height] of VIEWS) {
+for (const [locale, width, height] of sample(VIEWS)) {
   test(`all text of every step can be read, in ${locale} at ${width}×${height}`, async (t) => {
     const lessons = sample(LESSONS, [locale, width]);
     const { page } = await open(t, lessons[0], { locale, width, height });
@@ -58,7 +58,7 @@ for (const [locale, width, height] of VIEWS) {
   });
 }
 
-test('the keyboard answers and turns the steps to the fix, and keeps its focus', async (t) => {
+test('the keyboard answers and turns the steps to the fix, and keeps its focus', SLOW, async (t) => {
   const watched = await open(t, 'power-cut', { pace: 8 });
   const { page } = watched;
   const reaches = (step) => page.locator('.telling-turn').getByText(`${step} of 5`).waitFor();

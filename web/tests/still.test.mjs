@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { openTool, stands, together } from './support/browser.mjs';
 import { chooseInPanel, click, openLab } from './support/lab.mjs';
 import { LOCALES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 const RUN = 'servers=5&seed=7&at=1s';
@@ -90,7 +90,7 @@ async function moved(page, before) {
 }
 
 for (const [width, height] of sample(SIZES)) {
-  test(`the panels and their controls keep their places at ${width}×${height}`, async (t) => {
+  test(`the panels and their controls keep their places at ${width}×${height}`, SLOW, async (t) => {
     const page = await openLab(t, here, RUN, { width, height, ready: '.lab-card', reducedMotion: 'reduce' });
     await stands(page);
     const before = await places(page, [...PERMANENT, ...REPLACEABLE]);
@@ -146,7 +146,7 @@ const ANYWHERE = [
 ];
 
 for (const [width, height] of sample([[390, 664], [390, 844], [820, 1180], [1024, 768], [1152, 631], [900, 600]])) {
-  test(`a small screen of ${width}×${height} keeps its panels in place`, async (t) => {
+  test(`a small screen of ${width}×${height} keeps its panels in place`, SLOW, async (t) => {
     const page = await openLab(t, here, RUN, { width, height, hasTouch: true, ready: '.stage .server', reducedMotion: 'reduce' });
     await stands(page);
     const selectors = ['.cluster .stage', '.composer > button', '.tabs', '.health', '.panel.logs', '.panel.timeline', '.drive > *', '.bar :is(.share-run, .more)'];
@@ -171,7 +171,7 @@ test('a phone keeps its ring and its tabs when Why shows the algorithm', async (
   assert.deepEqual(await places(page, selectors), before);
 });
 
-test('the header of a narrow phone fits with Watch, Undo and Redo, in every language', async (t) => {
+test('the header of a narrow phone fits with Watch, Undo and Redo, in every language', SLOW, async (t) => {
   for (const locale of LOCALES) {
     const page = await openLab(t, here, SHARED, { width: 320, height: 568, hasTouch: true, locale, ready: '.bar .watch' });
     await press('2', 'c', 'u')(page);

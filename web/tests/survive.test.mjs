@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { becomes, drawn, openPage, openTool, passes, settles, together } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -35,7 +36,7 @@ function translate() {
   }).observe(document.body, { childList: true, subtree: true });
 }
 
-test('a page that the browser translates while it plays goes on telling the truth', async (t) => {
+test('a page that the browser translates while it plays goes on telling the truth', SLOW, async (t) => {
   const watched = await openPage(here.browser, here.dist.lab, OPTIONS);
   t.after(() => watched.close());
   const { page } = watched;
@@ -156,7 +157,7 @@ test('a link that was shared shows what was shown', async (t) => {
   await other.assertClean();
 });
 
-test('a run that asks for a day of work leaves the page answering, shows how far it is, and can be stopped', async (t) => {
+test('a run that asks for a day of work leaves the page answering, shows how far it is, and can be stopped', SLOW, async (t) => {
   const busy = 'servers=25&seed=7&election.timeout=1ms..2ms&heartbeat=200us&network.latency=1ms..9ms&at=3600s';
   const watched = await openPage(here.browser, `${here.dist.url}#${busy}`, OPTIONS);
   t.after(() => watched.close());

@@ -65,7 +65,7 @@ const QUESTIONS = {
   }, [/S2 can be elected/, /cannot be lost/]],
 };
 
-for (const [question, [start, acts, answers]] of Object.entries(QUESTIONS)) {
+for (const [question, [start, acts, answers]] of sample(Object.entries(QUESTIONS))) {
   test(`a link answers question ${question}`, async (t) => {
     const page = await open(t, `${start};edit`);
     await acts(page);

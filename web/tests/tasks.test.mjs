@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { becomes, openPage, servePages, together } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -82,7 +83,7 @@ test('a good first move after a win is a new try, and no mistake', async (t) => 
   assert.equal(await page.locator('.raft-missed').count(), 0);
 });
 
-test('a crash at the end of a recording plays on to an election, and Start again takes it back', async (t) => {
+test('a crash at the end of a recording plays on to an election, and Start again takes it back', SLOW, async (t) => {
   const element = '<raft-playground src="lesson/way-of-a-command" panels="stage" start="430ms" end="430ms"></raft-playground>';
   const { page } = await open(t, pageWith(element), { pace: 8 });
   const state = () => page.locator('raft-playground').evaluate((it) => it.state());
@@ -99,7 +100,7 @@ test('a crash at the end of a recording plays on to an election, and Start again
   assert.deepEqual([playing, time], [false, 430]);
 });
 
-test('a task whose script does not arrive says so, and Retry brings its buttons', async (t) => {
+test('a task whose script does not arrive says so, and Retry brings its buttons', SLOW, async (t) => {
   for (const html of Object.values(SOURCES).slice(0, 2)) {
     const { page } = await open(t, html(), { reducedMotion: 'reduce' });
     await page.route('**/embed-task.js', (route) => route.abort());
@@ -114,7 +115,7 @@ test('a task whose script does not arrive says so, and Retry brings its buttons'
   }
 });
 
-test('an author tries a task in the editor and in Share, and its text stays', async (t) => {
+test('an author tries a task in the editor and in Share, and its text stays', SLOW, async (t) => {
   const address = `${here.dist.url}#scenario/${encodeURIComponent(TASK)};text`;
   const watched = await openPage(here.browser, address, { ready: '.task-preview', pace: 8 });
   t.after(() => watched.close());

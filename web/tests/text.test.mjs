@@ -11,7 +11,7 @@ import { sample } from './support/sample.mjs';
 const here = together();
 
 for (const [group, views] of Object.entries(VIEWS)) {
-  for (const locale of LOCALES) {
+  for (const locale of sample(LOCALES, group)) {
     test(`all text of the ${group} can be read, in ${locale}`, async () => {
       const found = new Map();
       await visit(here, sample(views, locale), locale, async (page, view, size) => {

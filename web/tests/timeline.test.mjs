@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawn, openPage, together } from './support/browser.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 /** put x 1 at 400 ms, crash S1 at 800 ms, restart S1 at 2 s; stands at 600 ms. */
 const TO_COME = '#AQaEc8vZM2dmnd48ajMGE38tXYCAUg';
@@ -26,7 +26,7 @@ const middle = async (page, selector) => {
   return [box.x + box.width / 2, box.y + box.height / 2];
 };
 
-test('the wheel pans, and with Ctrl it zooms where the pointer is', async (t) => {
+test('the wheel pans, and with Ctrl it zooms where the pointer is', SLOW, async (t) => {
   const watched = await open(t);
   const { page } = watched;
   const before = await axis(page);

@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { becomes, openPage, settles, together } from './support/browser.mjs';
 import { faults } from './support/faults.mjs';
 import { illegibleText } from './support/legible.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 
@@ -35,7 +36,7 @@ async function assertClean(watched) {
 /** The table, once all trials are played. */
 const results = (page) => page.locator('.trials:not(:has(progress)) table').innerText();
 
-test('the slowest run opens by keyboard with its time, and survives a reload', async (t) => {
+test('the slowest run opens by keyboard with its time, and survives a reload', SLOW, async (t) => {
   const { watched, page, button } = await open(t, `${SITES};compare;seeds.60`);
   await button('Add a difference').click();
   await page.getByRole('button', { name: /^≠ Election timeout/ }).click();
@@ -68,7 +69,7 @@ test('the slowest run opens by keyboard with its time, and survives a reload', a
   assert.equal((await readFile(await file.path(), 'utf8')).trim().split('\n').length, 1 + 4 * 60);
 });
 
-test('a site’s card starts the trials, and Cancel ends their workers', async (t) => {
+test('a site’s card starts the trials, and Cancel ends their workers', SLOW, async (t) => {
   const { watched, page, button } = await open(t, `${SITES};seeds.10000;site.1`);
   await button('Cancel').click();
   await button('What if a site fails?').click();
@@ -92,7 +93,7 @@ test('on a phone, a tap on the curve opens a run', async (t) => {
   await assertClean(watched);
 });
 
-test('a step’s row opens its outage, also on a phone', async (t) => {
+test('a step’s row opens its outage, also on a phone', SLOW, async (t) => {
   const steps = 'raft-scenario 1\nservers 3\nat 0us timeout S1\nat 1s transfer S2\nat 2s crash S1 S2\n';
   for (const size of [{}, { width: 390, height: 664 }]) {
     const { watched, page, button } = await open(t, `#scenario/${encodeURIComponent(steps)};compare;seeds.20`, size);
@@ -105,7 +106,7 @@ test('a step’s row opens its outage, also on a phone', async (t) => {
   }
 });
 
-test('a text with a scaled profile is refused, also after a reload, until one click corrects it', async (t) => {
+test('a text with a scaled profile is refused, also after a reload, until one click corrects it', SLOW, async (t) => {
   const text = 'raft-scenario 1\nprofile consul\nservers 3\nat 0us timeout S1\nat 5s crash S1\n';
   const { watched, page, button } = await open(t, `#scenario/${encodeURIComponent(text)};compare;seeds.20`);
   const refusal = page.getByText('Outages are not measured for this text');

@@ -6,7 +6,7 @@ import { openPage, passes, resize, stands, together } from './support/browser.mj
 import { describeHeader } from './support/header.mjs';
 import { openLab } from './support/lab.mjs';
 import { LOCALES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 import { VIEWS, visit } from './support/views.mjs';
 
 const here = together();
@@ -80,7 +80,7 @@ async function openHeld(t, fragment) {
   return { page: watched.page, release };
 }
 
-test('the lab has its typeface, does not wait for a late one, and does not move when it arrives', async (t) => {
+test('the lab has its typeface, does not wait for a late one, and does not move when it arrives', SLOW, async (t) => {
   for (const [fragment, ready] of [[RUN, '.lab-card'], ['start', '.front:not(.is-painted)']]) {
     assert.ok(await hasInter(await openLab(t, here, fragment, { ready })), fragment);
   }

@@ -8,7 +8,7 @@ import { becomes, DIST, openPage, resize, together } from './support/browser.mjs
 import { describeHeader } from './support/header.mjs';
 import { faults } from './support/faults.mjs';
 import { CODES } from './support/languages.mjs';
-import { sample } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -39,7 +39,7 @@ const FRONT = '.front:not(.is-painted) .doors';
 const TOUR = [['Lab', 'body:not(:has(.puzzle-board)) .stage .server'], ['Practice', '.puzzle-board'], ['Docs', 'main.manual'], ['Learn', '.raft-task'], ['Import logs', '.trace']];
 
 for (const width of sample([1440, 390])) {
-  test(`at ${width} px the header leads through all screens, and Back returns through them`, async (t) => {
+  test(`at ${width} px the header leads through all screens, and Back returns through them`, SLOW, async (t) => {
     const { page, pageErrors } = await open(t, '#start', { width, ready: FRONT });
     for (const [name, screen] of TOUR) {
       await follow(page, name);
@@ -58,7 +58,7 @@ for (const width of sample([1440, 390])) {
   });
 }
 
-test('an article and the manual have the header of the lab', async (t) => {
+test('an article and the manual have the header of the lab', SLOW, async (t) => {
   const { page } = await open(t, '#start', { ready: FRONT });
   for (const size of [[1366, 650], [1920, 1080]]) {
     await resize(page, ...size);
@@ -97,7 +97,7 @@ test('each link from a tool has its section in the manual', () => {
   for (const [, file, id] of links) assert.ok(read(`manual/${file}`).includes(id ? `id="${id}"` : '<h1>'), `${file}#${id}`);
 });
 
-test('the manual fits a phone, and its scenarios open in the lab', async (t) => {
+test('the manual fits a phone, and its scenarios open in the lab', SLOW, async (t) => {
   const watched = await open(t, 'manual/', { width: 390 });
   const { page } = watched;
   for (const file of readdirSync(join(DIST, 'manual')).filter((it) => it.endsWith('.html') && it !== 'gallery.html')) {

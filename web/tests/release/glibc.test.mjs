@@ -3,9 +3,8 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
-import { fileURLToPath } from 'node:url';
+import { packedLab } from '../support/player.mjs';
 
-const PROGRAM = fileURLToPath(new URL('../../../target/release/raft-lab', import.meta.url));
 /** The minor version of Ubuntu 22.04's glibc, the oldest that `docs/lab.md` promises. */
 const MAX_REQUIRED = 35;
 /** The minor version in the release workflow's container. A newer glibc adds its own symbol versions. */
@@ -16,7 +15,7 @@ const isRelease = process.env.GITHUB_REF_TYPE === 'tag';
 const skip = !isRelease && !(Number(host?.split('.')[1]) <= MAX_HOST) && 'releases are built with glibc 2.36';
 
 test(`raft-lab requires at most glibc 2.${MAX_REQUIRED}`, { skip }, () => {
-  const symbols = execFileSync('objdump', ['-T', PROGRAM], { encoding: 'utf8' });
+  const symbols = execFileSync('objdump', ['-T', packedLab()], { encoding: 'utf8' });
   const versions = [...symbols.matchAll(/GLIBC_2\.(\d+)\S*\s+(\S+)/g)];
   assert.ok(versions.length > 0, symbols);
   assert.deepEqual(versions.filter(([, minor]) => Number(minor) > MAX_REQUIRED).map(([line]) => line), []);

@@ -5,6 +5,7 @@ import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { openPage, together } from '../support/browser.mjs';
 import { marked } from '../support/marked.mjs';
+import { SLOW } from '../support/sample.mjs';
 
 const here = together();
 
@@ -29,7 +30,7 @@ async function readThrough(page, choose) {
   return results;
 }
 
-test('every question of every lesson can be answered rightly and wrongly', async (t) => {
+test('every question of every lesson can be answered rightly and wrongly', SLOW, async (t) => {
   const watched = await openPage(here.browser, `${here.dist.url}#lesson/why-consensus;lab`, { ready: '.stage .server' });
   t.after(() => watched.close());
   const { page } = watched;

@@ -7,7 +7,7 @@ import { mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { openPage, serveDist, together } from '../support/browser.mjs';
-import { path, project, shell } from '../support/player.mjs';
+import { packedLab, path, project, shell } from '../support/player.mjs';
 
 const here = together();
 
@@ -68,7 +68,7 @@ test('both render commands write the same site, and nothing if a scenario is inv
   const folder = await project(t);
   const page = (servers) => `<html lang=ko><head></head>\n<pre class=raft>raft-scenario 1\nservers ${servers}</pre>`;
   const results = [];
-  for (const [site, command] of [['npm', 'npx raft-playground'], ['lab', `"${path('target/release/raft-lab')}"`]]) {
+  for (const [site, command] of [['npm', 'npx raft-playground'], ['lab', `"${packedLab()}"`]]) {
     await mkdir(join(folder, site, 'deep'), { recursive: true });
     await mkdir(join(folder, site, 'raft'));
     await writeFile(join(folder, site, 'raft/embed.js'), '');

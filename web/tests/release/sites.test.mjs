@@ -7,7 +7,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { test } from 'node:test';
 import { becomes, openPage, serveDist, together } from '../support/browser.mjs';
-import { path, project, shell } from '../support/player.mjs';
+import { packedLab, path, project, shell } from '../support/player.mjs';
 
 const SCENARIO = path('web/sites/quorum.raft');
 const { SITES = 'mkdocs,vitepress,revealjs', SITE_TOOLS, SCREENSHOTS } = process.env;
@@ -72,7 +72,7 @@ for (const name of SITES.split(',')) {
     await shell(build, folder, { SITE_URL: host.url, PYTHONPATH: [SITE_TOOLS, process.env.PYTHONPATH].filter(Boolean).join(delimiter) });
     if (!validates) await shell(`npx raft-playground render ${output} --playground ${copy.replace(/^(docs|static|slides)\//, '')}`, folder);
     await writeFile(join(folder, output, 'favicon.ico'), '');
-    const { digest } = JSON.parse((await shell(`"${path('target/release/raft-lab')}" run --json "${SCENARIO}"`)).stdout);
+    const { digest } = JSON.parse((await shell(`"${packedLab()}" run --json "${SCENARIO}"`)).stdout);
 
     const watched = await openPage(here.browser, host.url, { width: 1280, height: 844, reducedMotion: 'no-preference' });
     t.after(() => watched.close());

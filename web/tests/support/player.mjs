@@ -1,6 +1,7 @@
 // Projects outside the checkout that have installed the packed player.
 
 import { execFile } from 'node:child_process';
+import { globSync } from 'node:fs';
 import { cp, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +12,9 @@ export const path = (relative) => fileURLToPath(new URL(`../../../${relative}`, 
 export const shell = (command, cwd, env = {}) => promisify(execFile)('sh', ['-c', command], { cwd, env: { ...process.env, ...env }, maxBuffer: 1 << 26 });
 
 const PACKAGES = path('target/package');
+
+/** The `raft-lab` of the archive. */
+export const packedLab = () => globSync(join(PACKAGES, 'raft-lab-*/bin/raft-lab'))[0];
 
 /** A new folder with the player installed. */
 export async function project(t, template) {

@@ -1,9 +1,12 @@
-// The share of its cases that a repetitive test runs. `crates/tools/test-scale` does the same for native tests.
+// The share of the tests, and of their cases, that a tier runs. `crates/tools/test-scale` does the same for native tests.
 
 import { createHash } from 'node:crypto';
 
 /** The percentage of cases. xtask sets it; without xtask, all cases run. */
 const SCALE = Number(process.env.RAFT_PLAYGROUND_SCALE ?? 100);
+
+/** The options of a slow test, which the release tier leaves to the strict one. */
+export const SLOW = { skip: process.env.RAFT_PLAYGROUND_SLOW === 'skip' && 'slow' };
 
 /**
  * An evenly spread share of the cases, in their order, and at least one. `SEED` chooses another share.

@@ -125,8 +125,8 @@ fn embeds() -> Outcome {
 
 fn growth() -> Outcome {
     run::succeed(&mut cargo(&["build", "--release", "--package", "raft-lab"]))?;
-    package::compile_modules()?;
-    package::engine()?;
+    package::compile_modules(package::Programs::Optimized)?;
+    package::engine(package::Programs::Optimized)?;
     in_chromium("measure-growth.mjs", &[])
 }
 

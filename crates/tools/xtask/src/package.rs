@@ -2,7 +2,7 @@
 //! website and `raft-lab`.
 
 use crate::page::{self, Profile};
-use crate::{Outcome, notices, project, report, run, setup, site};
+use crate::{Outcome, notices, project, report, run, setup, site, workspace};
 use anyhow::{Context, anyhow, bail};
 use fs_err as fs;
 use std::path::{Path, PathBuf};
@@ -13,6 +13,25 @@ const ENGINE: &str = "engine";
 /// The folder of the page, relative to the one that contains `bin/raft-lab`.
 const LAB_PAGE: &str = "share/raft-lab/page";
 
+/// A way to build the programs in the packages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Programs {
+    /// As they are published.
+    Optimized,
+    /// From the crates that the quick tier has compiled, to test the packages.
+    Unoptimized,
+}
+
+impl Programs {
+    /// Cargo's profile for the WebAssembly.
+    fn wasm_profile(self) -> &'static str {
+        match self {
+            Programs::Optimized => "release",
+            Programs::Unoptimized => Profile::Development.name(),
+        }
+    }
+}
+
 /// The folder of the built package.
 pub(crate) fn folder() -> PathBuf {
     project::root().join("target/package").join(ENGINE)
@@ -21,7 +40,7 @@ pub(crate) fn folder() -> PathBuf {
 /// Builds the page and all packages.
 pub(crate) fn build() -> Outcome {
     site::build(&site::Options::default())?;
-    from_dist()
+    from_dist(Programs::Optimized)
 }
 
 /// Checks that a release's tag names the version of its packages.
@@ -37,28 +56,29 @@ pub(crate) fn check_tag(tag: &str) -> Outcome {
 }
 
 /// Builds all packages, with the page that is in `dist/`.
-pub(crate) fn from_dist() -> Outcome {
+pub(crate) fn from_dist(programs: Programs) -> Outcome {
     if !project::dist().join("manual/index.html").is_file() {
         bail!("expected the website in dist/, found none: run `cargo xtask build` first");
     }
 
     website()?;
 
-    compile_modules()?;
+    compile_modules(programs)?;
 
     // `wasm-opt` and the linking of `raft-lab` each use one processor for a minute.
     thread::scope(|scope| {
-        let for_npm = scope.spawn(|| engine().and_then(|()| player()));
-        lab()?;
+        let for_npm = scope.spawn(|| engine(programs).and_then(|()| player(programs)));
+        lab(programs)?;
         for_npm.join().map_err(|_| anyhow!("the build of the npm packages panicked"))?
     })
 }
 
 /// Compiles the WebAssembly of the npm packages, which does not need the page.
-pub(crate) fn compile_modules() -> Outcome {
+pub(crate) fn compile_modules(programs: Programs) -> Outcome {
     // Cargo omits link-time optimization for a crate that is also built as an `rlib`.
     for package in ["npm-engine", "render-embed"] {
-        let mut build = run::cargo(&["rustc", "--release", "--lib", "--crate-type", "cdylib"]);
+        let mut build = run::cargo(&["rustc", "--lib", "--crate-type", "cdylib"]);
+        build.args(["--profile", programs.wasm_profile()]);
         run::succeed(build.args(["--target", setup::wasm_target()?, "--package", package]))?;
     }
     Ok(())
@@ -81,7 +101,7 @@ pub(crate) fn install() -> Outcome {
 }
 
 /// The page as an npm package with its command and plugins, and as a plain archive.
-fn player() -> Outcome {
+fn player(programs: Programs) -> Outcome {
     let packages = project::root().join("target/package");
     let player = packages.join("player");
     empty(&player)?;
@@ -90,7 +110,7 @@ fn player() -> Outcome {
     written_files("web/player/types", &player.join("types"))?;
     fs::copy(project::root().join("LICENSE.md"), player.join("LICENSE.md"))?;
     site::copy_player(&player.join("page"))?;
-    bindings("render-embed", &player.join(ENGINE))?;
+    bindings("render-embed", programs, &player.join(ENGINE))?;
     setup::node()?;
     for package in [&player, &folder()] {
         setup::licenses::copy_to(package)?;
@@ -124,22 +144,32 @@ fn archive(name: &str) -> Outcome {
 
 /// Packs `raft-lab` without the page.
 pub(crate) fn program() -> Outcome {
-    archive(&program_folder()?)
+    archive(&program_folder(Programs::Optimized)?)
 }
 
 /// Packs `raft-lab` with the page.
-fn lab() -> Outcome {
-    let name = program_folder()?;
+fn lab(programs: Programs) -> Outcome {
+    let name = program_folder(programs)?;
     site::copy_player(&project::root().join("target/package").join(&name).join(LAB_PAGE))?;
     archive(&name)
 }
 
 /// Builds `raft-lab` into a folder of `target/package`, with its man pages and completions. Returns the folder's name.
-fn program_folder() -> Outcome<String> {
-    run::succeed(&mut run::cargo(&["build", "--release", "--package", "raft-lab"]))?;
+fn program_folder(programs: Programs) -> Outcome<String> {
+    let target = match programs {
+        Programs::Optimized => {
+            run::succeed(&mut run::cargo(&["build", "--release", "--package", "raft-lab"]))?;
+            "target/release"
+        }
+        Programs::Unoptimized => {
+            workspace::build_program("raft-lab")?;
+            "target/debug"
+        }
+    };
+
     let root = project::root();
     let program = format!("raft-lab{}", env::consts::EXE_SUFFIX);
-    let built = root.join("target/release").join(&program);
+    let built = root.join(target).join(&program);
     let version = env!("CARGO_PKG_VERSION");
     let arch = env::consts::ARCH;
     let os = env::consts::OS;
@@ -153,28 +183,30 @@ fn program_folder() -> Outcome<String> {
     Ok(name)
 }
 
-pub(crate) fn engine() -> Outcome {
+pub(crate) fn engine(programs: Programs) -> Outcome {
     let folder = folder();
-    bindings("npm-engine", &folder)?;
+    bindings("npm-engine", programs, &folder)?;
     without_browser(&folder.join(format!("{ENGINE}.d.ts")))?;
     written_files("crates/npm-engine/package", &folder)
 }
 
 /// Writes the WebAssembly of a built crate into a folder, with its JavaScript bindings and its licences.
-fn bindings(package: &str, folder: &Path) -> Outcome {
+fn bindings(package: &str, programs: Programs, folder: &Path) -> Outcome {
     let target = setup::wasm_target()?;
     let bindgen = setup::wasm_bindgen()?;
-    let opt = setup::wasm_opt()?;
-    let file = format!("release/{}.wasm", package.replace('-', "_"));
+    let file = format!("{}/{}.wasm", programs.wasm_profile(), package.replace('-', "_"));
     let module = project::root().join("target").join(target).join(file);
     empty(folder)?;
     let mut bind = run::program(bindgen.join("wasm-bindgen"));
     bind.args(["--target", "web", "--out-name", ENGINE, "--out-dir"]).arg(folder).arg(&module);
     run::succeed(&mut bind)?;
-    let bound = folder.join(format!("{ENGINE}_bg.wasm"));
-    let mut shrink = run::program(opt.join("wasm-opt"));
-    shrink.args(["-Oz", "--enable-bulk-memory", "--enable-nontrapping-float-to-int"]);
-    run::succeed(shrink.arg(&bound).arg("-o").arg(&bound))?;
+
+    if programs == Programs::Optimized {
+        let bound = folder.join(format!("{ENGINE}_bg.wasm"));
+        let mut shrink = run::program(setup::wasm_opt()?.join("wasm-opt"));
+        shrink.args(["-Oz", "--enable-bulk-memory", "--enable-nontrapping-float-to-int"]);
+        run::succeed(shrink.arg(&bound).arg("-o").arg(&bound))?;
+    }
     notices::write(package, target, folder)
 }
 

@@ -46,6 +46,12 @@ pub(crate) fn build(profile: Profile) -> Outcome {
     Builder::new(profile)?.build(&profile.folder())
 }
 
+/// Compiles the page's crates, which is most of its build.
+pub(crate) fn compile(profile: Profile) -> Outcome {
+    let mut build = run::cargo(&["build", "--package", "web", "--profile", profile.name()]);
+    run::succeed(build.args(["--target", setup::wasm_target()?]).args(profile.features()))
+}
+
 /// Builds the engine alone as a wasm module, in debug and in release.
 pub(crate) fn build_engine() -> Outcome {
     let target = setup::wasm_target()?;
@@ -66,11 +72,9 @@ pub(crate) struct Builder {
 impl Builder {
     /// Sets up the tools, and meanwhile compiles the page's crates, which need none of them.
     pub(crate) fn new(profile: Profile) -> Outcome<Builder> {
-        let mut compile = run::cargo(&["build", "--package", "web", "--profile", profile.name()]);
-        compile.args(["--target", setup::wasm_target()?]).args(profile.features());
         thread::scope(|scope| {
             let builder = scope.spawn(|| Builder::set_up(profile));
-            run::succeed(&mut compile)?;
+            compile(profile)?;
             builder.join().map_err(|_| anyhow!("the set-up of the page's tools panicked"))?
         })
     }

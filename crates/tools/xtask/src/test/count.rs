@@ -44,10 +44,13 @@ impl Counts {
     }
 
     /// Reads a line of Node's test runner: `ℹ pass 3` for the user, `# pass 3` for a machine. A skipped test has
-    /// its reason after `#`.
+    /// its reason after `#`, which is `slow` if it is left to a later tier.
     pub(super) fn read_node(&mut self, line: &str) {
         if let Some(skipped) = line.trim_start().strip_prefix("﹣ ") {
-            self.missing.push(skipped.rsplit_once(" # ").map_or(skipped, |it| it.1).to_owned());
+            match skipped.rsplit_once(" # ").map_or(skipped, |it| it.1) {
+                "slow" => self.ignored += 1,
+                why => self.missing.push(why.to_owned()),
+            }
         }
         let Some(total) = line.strip_prefix("ℹ ").or_else(|| line.strip_prefix("# ")) else {
             return;
@@ -55,7 +58,9 @@ impl Counts {
         match total.split_once(' ') {
             Some(("pass", count)) => self.passed += count.parse().unwrap_or(0),
             Some(("fail" | "cancelled", count)) => self.failed += count.parse().unwrap_or(0),
-            Some(("skipped", count)) => self.skipped += count.parse().unwrap_or(0),
+            Some(("skipped", count)) => {
+                self.skipped += count.parse().unwrap_or(0_u64).saturating_sub(self.ignored);
+            }
             Some(_) | None => {}
         }
     }

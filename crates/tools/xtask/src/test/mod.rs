@@ -18,6 +18,7 @@ pub(crate) use count::Counts;
 pub(crate) use request::Request;
 pub(crate) use step::Step;
 
+use crate::page::{self, Profile};
 use crate::reproducible::SecondBuild;
 use crate::{Outcome, cycles, package, report, setup, site};
 use anyhow::anyhow;
@@ -39,7 +40,7 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
     let plan = Plan::of(request)?;
     let mut reports: Vec<Report> = Vec::new();
     let mut second_build = None;
-    let mut smoke_preparation = None;
+    let mut preparation = None;
     for &step in &plan.steps {
         report::heading(&format!("{}: {}", step.name(), step.about()));
         let failed = |needed| reports.iter().any(|r| r.step == needed && r.result.is_err());
@@ -50,9 +51,14 @@ pub(crate) fn test(request: Request) -> Outcome<ExitCode> {
         }
         if step == Step::Native && plan.steps.contains(&Step::Smoke) {
             // Each of the two waits for downloads or a single compiler at times.
-            smoke_preparation = Some(std::thread::spawn(smoke::prepare));
+            preparation = Some(std::thread::spawn(smoke::prepare));
         }
-        if let Some(thread) = smoke_preparation.take_if(|_| step == Step::Smoke) {
+        if step == Step::Clippy && plan.steps.contains(&Step::Page) {
+            // The page's link-time optimization uses one processor for minutes.
+            setup::wasm_target()?;
+            preparation = Some(std::thread::spawn(|| page::compile(Profile::Release)));
+        }
+        if let Some(thread) = preparation.take_if(|_| matches!(step, Step::Smoke | Step::Page)) {
             // The step repeats what failed, and reports it.
             drop(thread.join());
         }
@@ -112,10 +118,10 @@ fn run(
         Step::Peers => native::peers(counts)?,
         Step::Planted => planted::find(counts)?,
         Step::Page => build_page(plan)?,
-        Step::Browser => browser::page(&plan.files, plan.profile(), plan.scale, counts)?,
-        Step::Package => package::from_dist()?,
+        Step::Browser => browser::page(plan, counts)?,
+        Step::Package => package::from_dist(plan.programs())?,
         Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,
-        Step::Published => browser::published(counts)?,
+        Step::Published => browser::published(plan, counts)?,
         Step::Sites => browser::generators(counts)?,
         Step::Browsers => browser::other_browsers(counts)?,
     }
@@ -130,7 +136,7 @@ fn build_page(plan: &Plan) -> Outcome {
     std::thread::scope(|scope| {
         if plan.steps.contains(&Step::Package) {
             // That step repeats the command, and reports any failure.
-            scope.spawn(package::compile_modules);
+            scope.spawn(|| package::compile_modules(plan.programs()));
         }
         site::build(&site::Options::default())
     })
@@ -225,6 +231,14 @@ mod tests {
         native.counts.read_cargo("SKIPPED: go is not installed");
         native.counts.read_cargo("test result: ok. 4 passed; 0 failed; 7 ignored");
         assert_eq!(native.verdict(), "3 passed, 0 failed, 1 skipped; 7 left out");
+
+        let mut browser = report(Step::Browser, Ok(Verdict::Passed), 0, 0);
+        for line in ["﹣ a (1ms) # slow", "﹣ b (1ms) # no WebKit", "ℹ pass 3", "ℹ skipped 2"]
+        {
+            browser.counts.read_node(line);
+        }
+        assert_eq!(browser.verdict(), "3 passed, 0 failed, 1 skipped; 1 left out");
+        assert_eq!(browser.counts.missing, ["no WebKit"]);
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! A request, with its crates and files looked up and the builds that they need added.
 
 use super::{Request, Step, browser};
+use crate::package::Programs;
 use crate::page::Profile;
 use crate::{Outcome, workspace};
 use std::path::PathBuf;
@@ -53,6 +54,17 @@ impl Plan {
         if self.has(Step::Page) { Profile::Release } else { Profile::Development }
     }
 
+    /// True for the release tier below the full scale. It leaves out the slow browser tests, and does not optimize the
+    /// packages.
+    pub(super) fn is_short_release(&self) -> bool {
+        self.steps == Step::RELEASE && self.scale < test_scale::FULL
+    }
+
+    /// The build of the programs in the packages.
+    pub(super) fn programs(&self) -> Programs {
+        if self.is_short_release() { Programs::Unoptimized } else { Programs::Optimized }
+    }
+
     /// Lines that say what this run leaves out on purpose, and which command runs it.
     pub(super) fn omissions(&self) -> Vec<String> {
         let mut lines = Vec::new();
@@ -70,6 +82,13 @@ impl Plan {
                  `cargo xtask test browser --strict` and `.ci/run --strict` run all",
                 test_scale::FULL - self.scale
             ));
+        }
+        if self.is_short_release() {
+            lines.push(
+                "the slow browser tests, and the optimization of the packages; \
+                 `cargo xtask test browser package published` and `.ci/run --strict` include them"
+                    .into(),
+            );
         }
         if self.has(Step::Smoke) && !self.has(Step::Browser) {
             lines.push(
@@ -130,6 +149,19 @@ mod tests {
         let sampled = Plan { scale: 20, ..plan("browser") }.omissions().concat();
         assert!(sampled.contains("`cargo xtask test browser --strict`"), "{sampled}");
         assert_eq!(plan("browser --strict").omissions(), [""; 0]);
+    }
+
+    #[test]
+    fn only_the_short_release_tier_has_unoptimized_packages_and_says_so() {
+        let short = Plan { scale: 20, ..plan("release") };
+        assert_eq!(short.programs(), Programs::Unoptimized);
+        assert!(short.omissions().concat().contains("the slow browser tests"));
+
+        for line in ["release --strict", "all", "browser package published"] {
+            let plan = Plan { scale: 20, ..plan(line) };
+            assert!(!plan.is_short_release(), "{line}");
+            assert_eq!(plan.programs(), Programs::Optimized, "{line}");
+        }
     }
 
     #[test]

@@ -36,7 +36,7 @@ pub(crate) enum Step {
     Peers,
     /// Faults planted into a copy of the algorithm are found.
     Planted,
-    /// The npm package and the archive of `raft-lab` are built as they are published.
+    /// The npm packages and the archives are built.
     Package,
     /// The packages are installed and used, and the engine has the same digests in wasm.
     Published,
