@@ -11,6 +11,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
 import { launch, openPage, serveDist } from '../support/browser.mjs';
+import { SLOW } from '../support/sample.mjs';
 
 const run = promisify(execFile);
 const PACKAGE = fileURLToPath(new URL('../../../target/package/engine', import.meta.url));
@@ -317,6 +318,8 @@ test('the package says its version, its files, and what it weighs', async (t) =>
   await writeFile(join(folder, 'example.mjs'), example);
   const { stdout } = await run('node', ['example.mjs'], { cwd: folder });
   assert.match(stdout, /x: '1'/);
+  // Without the slow tests, the package is not optimized, and its size says nothing.
+  if (SLOW.skip) return;
   const bytes = async (file) => brotliCompressSync(await readFile(join(installed, file))).length;
   const [wasm, js] = [await bytes('engine_bg.wasm'), await bytes('engine.js')];
   t.diagnostic(`the engine has ${wasm} bytes of wasm and ${js} of script, brotli`);

@@ -86,7 +86,7 @@ impl Plan {
         if self.is_short_release() {
             lines.push(
                 "the slow browser tests, and the optimization of the packages; \
-                 `cargo xtask test browser package published` and `.ci/run --strict` include them"
+                 `cargo xtask test parity browser package published` includes them"
                     .into(),
             );
         }
