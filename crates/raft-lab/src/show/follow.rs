@@ -121,14 +121,19 @@ impl Reported {
 
         self.seen.resize(log.clusters.len(), Seen::default());
         for (number, trace) in log.clusters.iter().enumerate() {
-            if self.seen[number].records == trace.record_count() {
+            if trace.record_count() == 0 {
                 continue;
+            }
+
+            // A line that gives no record can still add a guess.
+            let mut lines = self.new_guesses(trace, language);
+            if self.seen[number].records != trace.record_count() {
+                lines.extend(self.new_leaders(number, trace, args));
+                lines.extend(self.new_findings(trace, language));
             }
 
             let name = if log.clusters.len() > 1 { trace.name() } else { None };
             let prefix = name.map(|name| format!("{name}: ")).unwrap_or_default();
-            let mut lines = self.new_leaders(number, trace, args);
-            lines.extend(self.new_findings(trace, language));
             notes.extend(lines.iter().map(|line| format!("{prefix}{line}")));
         }
         notes.iter().map(|note| format!("{note}\n")).collect()
@@ -151,7 +156,17 @@ impl Reported {
         is_outdated
     }
 
-    /// The new guesses and the new leaders of the cluster at position `number`.
+    /// The new guesses about a cluster.
+    fn new_guesses(&mut self, trace: &Trace, language: Language) -> Vec<String> {
+        let mut lines = guesses(trace, language);
+        if trace.is_guessed() {
+            lines.insert(0, text!(language, "log-guessed").to_owned());
+        }
+        lines.retain(|note| self.keys.insert(note.clone()));
+        lines
+    }
+
+    /// The new leaders of the cluster at position `number`.
     fn new_leaders(&mut self, number: usize, trace: &Trace, args: &Show) -> Vec<String> {
         let language = args.language.value;
         let all = trace.leaders();
@@ -162,12 +177,7 @@ impl Reported {
             last_line: leader_line(trace, all.len()),
         };
 
-        let mut lines = guesses(trace, language);
-        if trace.is_guessed() {
-            lines.insert(0, text!(language, "log-guessed").to_owned());
-        }
-        lines.retain(|note| self.keys.insert(note.clone()));
-
+        let mut lines = Vec::new();
         let omitted = if server.records == 0 && !args.verbose {
             all.len().saturating_sub(MAX_INITIAL_LEADERS)
         } else {

@@ -202,6 +202,18 @@ fn says(lines: &std::sync::mpsc::Receiver<String>, text: &str) {
 }
 
 #[test]
+fn a_followed_line_that_is_left_out_for_its_tag_is_reported() {
+    let (mut follows, lines) = followed(&["-"]);
+    let mut input = follows.0.stdin.take().unwrap();
+
+    std::io::Write::write_all(&mut input, b"12:00:01 [n1] became leader in term 2\n").unwrap();
+    says(&lines, "n1 was leader");
+
+    std::io::Write::write_all(&mut input, b"12:00:02 [kv-2] became leader in term 2\n").unwrap();
+    says(&lines, "kv-2 were taken for threads");
+}
+
+#[test]
 fn a_followed_report_starts_again_when_tags_turn_out_to_be_servers() {
     for first_line in ["", "12:00:00 [n9] became follower in term 1\n"] {
         let (mut follows, lines) = followed(&["-"]);
