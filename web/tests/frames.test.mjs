@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { openPage, together } from './support/browser.mjs';
 import { quantileOf, traceFrames } from './support/frames.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -12,7 +13,7 @@ const playFrames = (count) => new Promise((done) => {
   next(count);
 });
 
-for (const [servers, width, most] of [[5, 1366, 60], [25, 1366, 250], [5, 390, 60]]) {
+for (const [servers, width, most] of sample([[5, 1366, 60], [25, 1366, 250], [5, 390, 60]])) {
   test(`a frame restyles only what moves, with ${servers} servers at ${width} pixels`, async (t) => {
     const watched = await openPage(here.browser, `${here.dist.url}#servers=${servers}&seed=7&at=600ms`, { width, ready: '.stage .server' });
     t.after(() => watched.close());

@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { ELECTED, becomes, openPage, together } from './support/browser.mjs';
 import { choose } from './support/lab.mjs';
+import { sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -192,7 +193,7 @@ async function drop(page, files) {
   }
 }
 
-for (const [fragment, ready] of [['#start', '.front:not(.is-painted)'], ['#own', '.cm-editor'], ['#lab', '.stage .server']]) {
+for (const [fragment, ready] of sample([['#start', '.front:not(.is-painted)'], ['#own', '.cm-editor'], ['#lab', '.stage .server']])) {
   test(`a folder with an archive that is dropped on ${fragment} opens with its diagnosis`, async (t) => {
     const folder = folderOf(t, {
       'east/raft.log.1.gz': gzipSync('12:00:01 a1 became leader at term 5\n'),

@@ -35,7 +35,7 @@ async function open(t, fragment, options = {}) {
   };
 }
 
-test('two typed lines elect a leader, and the vote fails twice more before it holds', async (t) => {
+test('two typed lines elect a leader, and the vote fails twice more before it holds', SLOW, async (t) => {
   const { page, press, says, editor, helped, clean } = await open(t, '#own', { reducedMotion: 'no-preference' });
   assert.deepEqual(await faults(page), []);
   await press('Run my code');

@@ -372,7 +372,7 @@ test('the language and the colours change, and are kept for the next visit', asy
   assert.ok(await button('공유').isVisible());
 });
 
-for (const locale of LOCALES) {
+for (const locale of sample(LOCALES)) {
   test(`nothing hangs over the side at any size in ${locale}`, async (t) => {
     const { page, leader, clean } = await open(t, ELECTED, { locale });
     await leader();

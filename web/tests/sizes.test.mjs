@@ -62,7 +62,7 @@ function faults({ minServer, showsBoth }) {
   return found;
 }
 
-for (const hasTouch of [false, true]) {
+for (const hasTouch of sample([false, true])) {
   test(`the lab is usable at any size ${hasTouch ? 'with' : 'without'} touch`, async (t) => {
     const page = await openLab(t, here, RUN, { hasTouch, reducedMotion: 'reduce', ready: '.watch' });
     await page.keyboard.press('End');

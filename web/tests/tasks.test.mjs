@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { becomes, openPage, servePages, together } from './support/browser.mjs';
-import { SLOW } from './support/sample.mjs';
+import { SLOW, sample } from './support/sample.mjs';
 
 const here = together();
 
@@ -38,7 +38,7 @@ const SOURCES = {
   'a rendered element': () => rendered(pageWith(`<raft-playground><pre>${TASK}</pre></raft-playground>`)),
 };
 
-for (const [name, html] of Object.entries(SOURCES)) {
+for (const [name, html] of sample(Object.entries(SOURCES))) {
   test(`the task of ${name} is solved by keyboard, and keeps its height`, async (t) => {
     const { page, pageErrors } = await open(t, html(), { width: 390, reducedMotion: 'reduce' });
     const task = page.getByRole('group', { name: 'Get x = 2 committed.' });

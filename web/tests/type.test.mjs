@@ -45,7 +45,7 @@ const CROWDED = [
   { name: 'rules', address: `#${RUN};rules`, ready: '.drawer .seek' },
 ];
 
-for (const [group, views] of Object.entries({ ...VIEWS, 'crowded labs': CROWDED })) {
+for (const [group, views] of sample(Object.entries({ ...VIEWS, 'crowded labs': CROWDED }))) {
   test(`all text of the ${group} has one of four sizes and one typeface`, async () => {
     const found = new Map();
     await visit(here, sample(views, group), sample(LOCALES, group)[0], async (page, view, size) => {

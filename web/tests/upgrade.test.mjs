@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { DIST, ELECTED, servePages, together } from './support/browser.mjs';
 import { typeOf } from './support/server.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const VERSION = /-([0-9a-f]{8,}|[0-9A-Z]{8,})(?=[._])/;
@@ -67,7 +68,7 @@ test('only the entry points, the typeface and the licences have an address witho
   ]);
 });
 
-test('with cached scripts, every screen works after an upgrade', async (t) => {
+test('with cached scripts, every screen works after an upgrade', SLOW, async (t) => {
   const previous = process.env.PREVIOUS ? filesIn(process.env.PREVIOUS) : earlierBuild();
   const { deploy, visit } = await open(t, previous, /(?<!\.html)$/);
   for (const build of [previous, filesIn(DIST)]) {

@@ -9,6 +9,7 @@ import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { DIST, openPage, servePages, together, openTool } from './support/browser.mjs';
+import { SLOW } from './support/sample.mjs';
 
 const here = together();
 const LAB = fileURLToPath(new URL('../../target/debug/raft-lab', import.meta.url));
@@ -43,7 +44,7 @@ async function open(t, file) {
   return watched;
 }
 
-test('saved by Share, it opens from a disk at the same moment, searches, and is saved again', async (t) => {
+test('saved by Share, it opens from a disk at the same moment, searches, and is saved again', SLOW, async (t) => {
   const made = await folder(t);
   const served = await openPage(here.browser, `${here.dist.url}#lesson/cut-off-leader;lab`, { ready: '.lesson .note' });
   t.after(() => served.close());

@@ -113,7 +113,7 @@ fn run(
         Step::ToolLints => build::clippy_of_tools()?,
         Step::Deny => return build::deny(),
         Step::NoStd => build::no_std()?,
-        Step::Parity => native::parity(counts)?,
+        Step::Parity => native::parity(plan, counts)?,
         Step::Others => native::others(counts)?,
         Step::Peers => native::peers(counts)?,
         Step::Planted => planted::find(counts)?,

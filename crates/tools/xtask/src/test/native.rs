@@ -2,6 +2,7 @@
 
 use super::Counts;
 use super::plan::Plan;
+use crate::package::Programs;
 use crate::run::cargo;
 use crate::{Outcome, page, run, setup, workspace};
 
@@ -57,10 +58,14 @@ pub(super) fn others(counts: &mut Counts) -> Outcome {
     of_clusters.and(of_tables)
 }
 
-pub(super) fn parity(counts: &mut Counts) -> Outcome {
-    let mut release = cargo(&["test", "--release", "--package", "parity", "--test", "digests"]);
-    release.args(["--", "--include-ignored"]);
-    run::read(&mut release, |line| counts.read_cargo(line))?;
+/// Builds the engine as wasm for the step `published`. If the plan has optimized programs, also compares the digests of
+/// a native one.
+pub(super) fn parity(plan: &Plan, counts: &mut Counts) -> Outcome {
+    if plan.programs() == Programs::Optimized {
+        let mut release = cargo(&["test", "--release", "--package", "parity", "--test", "digests"]);
+        release.args(["--", "--include-ignored"]);
+        run::read(&mut release, |line| counts.read_cargo(line))?;
+    }
     page::build_engine()
 }
 

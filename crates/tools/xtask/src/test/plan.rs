@@ -85,7 +85,7 @@ impl Plan {
         }
         if self.is_short_release() {
             lines.push(
-                "the slow browser tests, and the optimization of the packages; \
+                "the slow browser tests, and the optimized packages and native digests; \
                  `cargo xtask test parity browser package published` includes them"
                     .into(),
             );

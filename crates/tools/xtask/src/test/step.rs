@@ -136,7 +136,7 @@ impl Step {
             Step::Tools => "fetches what the release tier needs",
             Step::Deny => "licences and sources of dependencies, if cargo-deny is there",
             Step::NoStd => "the engine builds where there is no std",
-            Step::Parity => "the same digests in release; builds the engine as wasm",
+            Step::Parity => "builds the engine as wasm, to compare its digests",
             Step::Others => "the logs of real clusters, and another Raft's tables",
             Step::Peers => "the same schedules and histories through ours and others",
             Step::Planted => "faults planted into a copy of the algorithm are found",
