@@ -216,7 +216,7 @@ test('a reader who saves data gets the page alone', async (t) => {
   assert.deepEqual(watched.requests.map((it) => it.type), ['document', 'font', 'document']);
 });
 
-test('the article and the playground share their progress, and own lessons survive', SLOW, async (t) => {
+test('the article and the playground share their progress, and own lessons survive', async (t) => {
   const { page } = await open(t, '#lesson/split-votes;step.5', { ready: '.front.is-lesson', pace: 8 });
   await page.getByRole('button', { name: 'Next', exact: true }).click();
   const progress = () => page.evaluate(() => JSON.parse(window.localStorage.getItem('raft-playground.lessons')));
@@ -349,7 +349,7 @@ test('the overview opens with a task, which keeps the clicks that come before it
   }
 });
 
-test('a later visit keeps a won task, and a reload the credit for reading up to there', SLOW, async (t) => {
+test('a later visit keeps a won task, and a reload the credit for reading up to there', async (t) => {
   const { page } = await open(t, 'course/en/how-raft-works.html', { pace: 8 });
   const figure = page.locator('figure').first();
   for (const name of ['Crash the leader', 'Write x = 2']) await figure.getByRole('button', { name }).click();

@@ -178,7 +178,7 @@ test('the caret follows a failure into another section', async (t) => {
   await page.getByText('requestVote({').waitFor();
 });
 
-test('a reload in the lab keeps every branch of own code, and a button leads back to the code', SLOW, async (t) => {
+test('a reload in the lab keeps every branch of own code, and a button leads back to the code', async (t) => {
   const { page, press } = await open(t, '#own');
   await press('Run my code');
   await press('See the whole run in the lab');

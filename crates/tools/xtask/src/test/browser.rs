@@ -1,7 +1,6 @@
 //! The tests in browsers.
 
 use super::Counts;
-use super::plan::Plan;
 use crate::page::{self, Profile};
 use crate::{Outcome, package, project, report, run, setup, workspace};
 use anyhow::{anyhow, bail};
@@ -25,17 +24,35 @@ const OF_GENERATORS: [&str; 2] = ["book", "sites"];
 /// The file there that needs Firefox and WebKit.
 const OF_OTHER_BROWSERS: &str = "browsers";
 
-/// Runs the plan's files in Chromium. The release page has been built by its own step.
-pub(super) fn page(plan: &Plan, counts: &mut Counts) -> Outcome {
-    let mut node = prepare(&plan.files, plan.profile())?;
-    node.env(test_scale::VARIABLE, plan.scale.to_string());
-    choose_slow_tests(&mut node, plan);
-    run::read(node.args(&plan.files), |line| counts.read_node(line))
+/// What happens to the tests with the options `SLOW` of `web/tests/support/sample.mjs`.
+#[derive(Clone, Copy)]
+pub(super) enum SlowTests {
+    Run,
+    Skip,
 }
 
-/// Tells `web/tests/support/sample.mjs` whether the slow tests run.
-fn choose_slow_tests(node: &mut Command, plan: &Plan) {
-    node.env("RAFT_PLAYGROUND_SLOW", if plan.is_short_release() { "skip" } else { "run" });
+impl SlowTests {
+    fn pass_to(self, node: &mut Command) {
+        let value = match self {
+            SlowTests::Run => "run",
+            SlowTests::Skip => "skip",
+        };
+        node.env("RAFT_PLAYGROUND_SLOW", value);
+    }
+}
+
+/// Runs this share of the repeated cases of these files in Chromium. The release page has been built by its own step.
+pub(super) fn page(
+    files: &[PathBuf],
+    profile: Profile,
+    percent: u64,
+    slow_tests: SlowTests,
+    counts: &mut Counts,
+) -> Outcome {
+    let mut node = prepare(files, profile)?;
+    node.env(test_scale::VARIABLE, percent.to_string());
+    slow_tests.pass_to(&mut node);
+    run::read(node.args(files), |line| counts.read_node(line))
 }
 
 /// Builds what these files need, and returns the command that runs them once they are added to it.
@@ -81,11 +98,11 @@ fn name_of(file: &Path) -> &str {
 }
 
 /// Runs the tests of what is published besides the page.
-pub(super) fn published(plan: &Plan, counts: &mut Counts) -> Outcome {
+pub(super) fn published(slow_tests: SlowTests, counts: &mut Counts) -> Outcome {
     require_packages()?;
     let mut node =
         release_tests(|name| !OF_GENERATORS.contains(&name) && name != OF_OTHER_BROWSERS)?;
-    choose_slow_tests(&mut node, plan);
+    slow_tests.pass_to(&mut node);
     run::read(&mut node, |line| counts.read_node(line))
 }
 

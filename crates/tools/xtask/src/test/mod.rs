@@ -118,10 +118,16 @@ fn run(
         Step::Peers => native::peers(counts)?,
         Step::Planted => planted::find(counts)?,
         Step::Page => build_page(plan)?,
-        Step::Browser => browser::page(plan, counts)?,
+        Step::Browser => browser::page(
+            &plan.files,
+            plan.profile(),
+            plan.scale,
+            plan.slow_browser_tests(),
+            counts,
+        )?,
         Step::Package => package::from_dist(plan.programs())?,
         Step::Reproducible => second_build.map_or_else(SecondBuild::begin, Ok)?.compare()?,
-        Step::Published => browser::published(plan, counts)?,
+        Step::Published => browser::published(plan.slow_browser_tests(), counts)?,
         Step::Sites => browser::generators(counts)?,
         Step::Browsers => browser::other_browsers(counts)?,
     }

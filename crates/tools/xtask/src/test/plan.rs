@@ -1,5 +1,6 @@
 //! A request, with its crates and files looked up and the builds that they need added.
 
+use super::browser::SlowTests;
 use super::{Request, Step, browser};
 use crate::package::Programs;
 use crate::page::Profile;
@@ -56,8 +57,12 @@ impl Plan {
 
     /// True for the release tier below the full scale. It leaves out the slow browser tests, and does not optimize the
     /// packages.
-    pub(super) fn is_short_release(&self) -> bool {
+    fn is_short_release(&self) -> bool {
         self.steps == Step::RELEASE && self.scale < test_scale::FULL
+    }
+
+    pub(super) fn slow_browser_tests(&self) -> SlowTests {
+        if self.is_short_release() { SlowTests::Skip } else { SlowTests::Run }
     }
 
     /// The build of the programs in the packages.
