@@ -99,11 +99,12 @@ test('a change is saved after its paint, and a key touches no other run', async 
   assert.equal(new Set(keys.flatMap((key) => key.match(/saved\.\d+/) ?? [])).size, 1);
 });
 
-for (const isStalled of [false, true]) {
-  test(`a reload in the same task as a key loses nothing${isStalled ? ', also if Yew has given way' : ''}`, async (t) => {
+for (const givesWay of ['', 'after the key', 'before the key']) {
+  test(`a reload in the same task as a key loses nothing${givesWay && `, also if Yew gives way ${givesWay}`}`, async (t) => {
     const page = await open(t, ';text');
     await editorOf(page).text();
-    if (isStalled) await page.evaluate(`void (${stall})()`);
+    if (givesWay) await page.evaluate(`void (${stall})()`);
+    if (givesWay === 'before the key') await page.locator('.stage .server').first().dispatchEvent('click');
     await Promise.all([page.waitForEvent('load'), editorOf(page).field.evaluate((field) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', '# 재고 15\n');

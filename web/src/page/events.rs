@@ -3,6 +3,7 @@
 use super::host::FromHost;
 use super::opening;
 use super::panes::Pane;
+use crate::dispatch::Dispatch;
 use crate::panel::glossary;
 use crate::ports::{self, Listener};
 use crate::screen::DroppedFile;
@@ -22,6 +23,8 @@ use yew::prelude::*;
 pub(crate) enum AppMsg {
     /// The user, or a link.
     Store(Msg),
+    /// The inbox has another message.
+    Inbox,
     /// The browser draws a frame at this time.
     Frame(f64),
     /// A frame has been painted, and the deferred work can continue.
@@ -52,8 +55,11 @@ pub(crate) enum AppMsg {
     Dropped(Vec<DroppedFile>),
 }
 
-/// The listeners of the document and the handler of its keys. Their events go to `sender`.
-pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 9], Callback<KeyboardEvent>) {
+/// The listeners of the document and the handler of its keys. Their events go to `sender` or to the store.
+pub(super) fn listeners(
+    sender: &Callback<AppMsg>,
+    dispatch: &Dispatch,
+) -> ([Listener; 9], Callback<KeyboardEvent>) {
     // A control that was clicked with a pointer lets the keys go: they are the page's again.
     // The list of a select opens with a click, and lets them go once something was chosen.
     let by_pointer = Rc::new(Cell::new(false));
@@ -81,6 +87,7 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 9], Callback<K
         }
     };
     let keys = sender.clone();
+    let shortcuts = dispatch.clone();
     let on_key = move |event: KeyboardEvent| {
         typed.set(false);
         if event.key() == "Escape" && ports::close_dropdown(None) {
@@ -90,13 +97,13 @@ pub(super) fn listeners(sender: &Callback<AppMsg>) -> ([Listener; 9], Callback<K
             keys.emit(AppMsg::Key(event));
         } else if let Some(msg) = shortcut(&event) {
             event.prevent_default();
-            keys.emit(AppMsg::Store(msg));
+            shortcuts.emit(msg);
         }
     };
-    let pasted = sender.clone();
+    let pasted = dispatch.clone();
     let on_paste = move |event: Event| {
         if let Some(text) = is_for_editor().then(|| clipboard_text(&event)).flatten() {
-            pasted.emit(AppMsg::Store(Msg::Table(TableMsg::Paste(text))));
+            pasted.emit(Msg::Table(TableMsg::Paste(text)));
         }
     };
     let leave = sender.clone();

@@ -19,6 +19,7 @@ mod focus;
 mod frames;
 mod header;
 pub(crate) mod host;
+mod inbox;
 mod keys;
 mod lab;
 pub(crate) mod motion;

@@ -42,13 +42,19 @@ impl App {
     pub(super) fn last_save(ctx: &Context<Self>) -> Listener {
         let link = ctx.link().clone();
         Listener::new(ports::window().into(), "pagehide", move |_: Event| {
-            if let Some(app) = link.get_component()
-                && app.deferred.is_unsaved
-            {
-                app.stored.save_last(&app.store);
-                if !app.is_leaving {
-                    ports::replace_visit(&app.store.visit());
-                }
+            let Some(app) = link.get_component() else { return };
+            let unhandled = app.inbox.changes();
+            if app.is_embedded || !app.deferred.is_unsaved && unhandled.is_empty() {
+                return;
+            }
+
+            let mut store = app.store.clone();
+            for msg in unhandled {
+                store.dispatch(msg);
+            }
+            app.stored.save_last(&store);
+            if !app.is_leaving {
+                ports::replace_visit(&store.visit());
             }
         })
     }
