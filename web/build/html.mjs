@@ -13,7 +13,7 @@ import { inEachLanguage } from './texts.mjs';
  * @property {string} script wasm-bindgen's
  * @property {string} wasm the first part of the program
  * @property {string} loader
- * @property {string} styles
+ * @property {string} styles the text of `page.css`
  * @property {string} earlyScript the text of the script that runs before the first paint
  * @property {{ download: string, file: string }[]} downloads each further file, with the names of the downloads that need it
  */
@@ -47,7 +47,7 @@ export async function writeIndex(folder, { script, wasm, loader, styles, earlySc
   const $ = load((await readFile(path, 'utf8')).replace(/\n\s+/g, '\n'));
   $('*').contents().filter((_, node) => node.type === 'comment').remove();
 
-  const firstStyles = await stylesOf($, await readFile(join(folder, styles), 'utf8'));
+  const firstStyles = await stylesOf($, styles);
   const policy = $('meta[http-equiv=Content-Security-Policy]');
   policy.attr('content', (_, directives) => directives
     .replace("script-src 'self'", `$& ${allowing(earlyScript)}`)
@@ -60,11 +60,7 @@ export async function writeIndex(folder, { script, wasm, loader, styles, earlySc
     $('<link>').attr({ rel: 'preload', href: `./${wasm}`, as: 'fetch', type: 'application/wasm', crossorigin: 'anonymous' }),
     ...downloads.map(({ download, file }) => $('<meta>').attr({ 'data-download': download, content: `./${file}` })),
   );
-  // The stylesheet follows the script, because a browser reads on only once it has the styles.
-  $('body').append(
-    $('<script>').attr({ type: 'module', src: `./${loader}`, 'data-js': `./${script}`, 'data-wasm': `./${wasm}` }),
-    $('<link>').attr({ rel: 'stylesheet', href: `./${styles}` }),
-  );
+  $('body').append($('<script>').attr({ type: 'module', src: `./${loader}`, 'data-js': `./${script}`, 'data-wasm': `./${wasm}` }));
   await writeFile(path, $.html());
 }
 

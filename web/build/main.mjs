@@ -14,7 +14,15 @@ import { textFiles } from './texts.mjs';
 import { readFolder, workerScript } from './worker.mjs';
 
 /** The stylesheets that arrive with a part of the program, by the name of their download (`web/src/split.rs`). */
-const LATE_STYLES = { 'card-styles': 'card', 'tool-styles': 'tools', 'algorithm-styles': 'algorithm', 'puzzle-styles': 'puzzles' };
+const STYLES = {
+  'page-styles': 'page.css',
+  'figure-styles': 'figure.css',
+  'card-styles': 'card/index.css',
+  'dialog-styles': 'dialogs/index.css',
+  'tool-styles': 'tools/index.css',
+  'algorithm-styles': 'algorithm/index.css',
+  'puzzle-styles': 'puzzles/index.css',
+};
 
 /** Writes the scripts that other sites load. They keep their names. @param {string} outdir @param {boolean} minify */
 async function writeElement(outdir, minify) {
@@ -48,7 +56,7 @@ async function writeLoader(outdir, minify) {
 
 /** Writes the stylesheets and the texts that the program downloads when it needs them. @param {string} outdir */
 async function writeDownloads(outdir) {
-  const styles = Object.entries(LATE_STYLES).map(([download, name]) => ({ download, name, entry: `styles/${name}/index.css` }));
+  const styles = Object.entries(STYLES).map(([download, file]) => ({ download, name: file.split(/[./]/)[0], entry: `styles/${file}` }));
   const texts = (await textFiles()).map(({ download, file }) => ({ download, name: file.split('.')[0], entry: `build:${file}` }));
 
   const downloads = [];
@@ -65,7 +73,7 @@ async function buildPage(outdir, isRelease) {
     writeProgram(outdir, isRelease),
     writeLoader(outdir, isRelease),
     writeDownloads(outdir),
-    bundle({ page: 'styles/page.css' }, { outdir, minify: true }),
+    bundleText('styles/page.css', { minify: true }),
     bundle({ script: 'gallery/gallery.js', styles: 'gallery/gallery.css' }, { outdir, minify: isRelease, format: 'iife', entryNames: 'gallery-[hash]' }),
     bundleText('start/early.js'),
     writeElement(outdir, isRelease),
@@ -73,7 +81,7 @@ async function buildPage(outdir, isRelease) {
   ]);
 
   await writeGallery(outdir, gallery.names);
-  await writeIndex(outdir, { ...program, downloads: [...program.parts, ...downloads], loader, styles: styles.names.page, earlyScript });
+  await writeIndex(outdir, { ...program, downloads: [...program.parts, ...downloads], loader, styles, earlyScript });
   // `embed.js` loads this copy from hosts that redirect both `raft/` and `raft/index.html` to `raft`.
   await writeFile(join(outdir, 'index.htm'), await readFile(join(outdir, 'index.html')));
   await writeFile(join(outdir, 'worker.js'), await workerScript(isRelease ? await readFolder(outdir) : undefined));

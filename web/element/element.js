@@ -21,7 +21,7 @@ import { View } from './view.js';
  * @property {{ message: string, retry?: () => void }} [failure]
  */
 
-/** The heights of a player that has yet to report its own. Those of a puzzle are in `crates/view/src/puzzle/figure.rs`. */
+/** The heights of a player that has yet to report its own. Those of a puzzle are in `crates/view-figure/src/puzzle/figure.rs`. */
 const DEFAULT_HEIGHT = 360;
 const PUZZLE_HEIGHT = 542;
 const NARROW_PUZZLE_HEIGHT = 658;

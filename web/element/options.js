@@ -4,7 +4,7 @@ import { languageAt, themeAt } from './page.js';
 
 /** The attributes that name a moment of the run in `src`. They do not apply to a run from `open()`. */
 export const MOMENTS = ['start', 'from', 'end', 'line', 'autoplay'];
-/** The attributes that the player handles. `crates/view/src/state/embed.rs` reads them. */
+/** The attributes that the player handles. `crates/view-figure/src/embed.rs` reads them. */
 const OPTIONS = ['panels', 'controls', 'theme', 'loop', 'readonly', 'speed', 'lang', ...MOMENTS];
 export const ATTRIBUTES = ['src', 'height', 'load', 'title', ...OPTIONS];
 

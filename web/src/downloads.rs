@@ -6,7 +6,7 @@ use scenario::{has_lessons, install_language, install_lessons, is_installed, tex
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
-use view::words::Language;
+use view_player::words::Language;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -23,6 +23,7 @@ pub(crate) fn with_location(route: impl FnOnce(Location<'_>) -> Route) -> Route 
         fragment: &ports::address().1,
         query: &ports::query(),
         is_framed: ports::is_embedded(),
+        size: ports::window_size(),
         has_run: single_file::has_contents() || ports::has_history_state(),
     })
 }

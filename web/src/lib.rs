@@ -1,7 +1,7 @@
 //! The page: the view model of `view`, drawn with Yew, and the connection to the browser.
 //!
-//! Down go plain values, up goes one callback: a [`view::msg::Msg`] changes the
-//! [`view::store::Store`], a `Page` says what there is to show, and `page` draws it, panel by panel.
+//! Down go plain values, up goes one callback: a [`view_player::PlayerMsg`] changes the
+//! [`view::Lab`], a `Page` says what there is to show, and `page` draws it, panel by panel.
 
 #![cfg(target_arch = "wasm32")]
 #![allow(
@@ -9,13 +9,16 @@
     reason = "places on the page are floats; nothing of a run depends on them"
 )]
 
+mod claims;
 mod dispatch;
 mod downloads;
 mod event_loop;
 mod exercises;
+mod figure;
 mod first_screen;
 mod page;
 mod panel;
+mod player;
 mod ports;
 mod preferences;
 mod puzzle;
@@ -28,7 +31,6 @@ mod split;
 mod task;
 mod tools;
 mod transition;
-mod whole_player;
 mod workers;
 
 pub use root::run;

@@ -1,8 +1,8 @@
 //! The choice of language and colours, which every screen has in its header.
 
 use crate::{downloads, ports};
-use view::choice::Theme;
-use view::words::Language;
+use view_player::choice::Theme;
+use view_player::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

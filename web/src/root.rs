@@ -1,12 +1,14 @@
 //! The choice between the first screen, the lab, a task, the puzzles and the exercises, by the address.
 
 use crate::downloads::{Failure, Request};
+use crate::figure;
+use crate::player::route::{needs_lessons, route};
 use crate::ports::Listener;
 use crate::screen::{DroppedFile, Entry, OpenScreen, Screen};
 use crate::split::split;
 use crate::{
     downloads, event_loop, exercises, first_screen, page, ports, puzzle, task, tools, transition,
-    whole_player, workers,
+    workers,
 };
 use gloo_timers::callback::Timeout;
 use scenario::has_lessons;
@@ -24,23 +26,23 @@ split!(
     }
 );
 split!(
-    player,
-    fn lab() -> Entry {
-        |element, _| page::open(element, None)
+    lab,
+    fn lab() -> RunScreen {
+        RunScreen {
+            open: |element, _| page::open(element, None),
+            route: || route(Route::of_run),
+            needs_lessons,
+        }
     }
 );
+
 split!(
-    player,
-    fn lab_needs_lessons() -> bool {
-        page::needs_lessons()
+    figure,
+    fn figure() -> RunScreen {
+        RunScreen { open: figure::open, route: || route(Route::of_framed_run), needs_lessons }
     }
 );
-split!(
-    player,
-    fn router() -> fn() -> Route {
-        page::route
-    }
-);
+
 split!(
     puzzles,
     fn tasks() -> Entry {
@@ -72,9 +74,16 @@ split!(
     }
 );
 
+/// A screen that shows any run, with the functions that need the parser of runs.
+struct RunScreen {
+    open: Entry,
+    route: fn() -> Route,
+    needs_lessons: fn() -> bool,
+}
+
 /// Starts every playground of the document; in a worker, its task.
 pub fn run() {
-    whole_player::claim();
+    crate::claims::keep();
     if let Some(worker) = workers::Scope::current() {
         return spawn_local(async move {
             let work = if worker.has_engine() { user_server().await } else { search().await };
@@ -89,6 +98,7 @@ pub fn run() {
             screen: RefCell::default(),
             front: Cell::default(),
             lab: Cell::default(),
+            figure: Cell::default(),
             exercises: Cell::default(),
             puzzles: Cell::default(),
             tasks: Cell::default(),
@@ -112,10 +122,11 @@ struct Root {
     /// The screens that have been downloaded.
     front: Cell<Option<first_screen::Entry>>,
     lab: Cell<Option<Entry>>,
+    figure: Cell<Option<Entry>>,
     exercises: Cell<Option<Entry>>,
     puzzles: Cell<Option<Entry>>,
     tasks: Cell<Option<Entry>>,
-    /// The function that finds the screen. The lab brings one that also recognizes a teacher's puzzle or task.
+    /// The function that finds the screen. The lab and a figure bring one that also recognizes a teacher's puzzle or task.
     route: Cell<fn() -> Route>,
     /// The download of the screen that the address asks for. The previous screen stays meanwhile.
     request: RefCell<Option<Request>>,
@@ -163,8 +174,9 @@ impl Root {
                 Some(open) => return self.show(self.show_first_screen(open)),
                 None => None,
             },
-            Route::Lab if self.screen.borrow().is_some() && !has_lessons() => None,
+            Route::Lab | Route::Figure if self.screen.borrow().is_some() && !has_lessons() => None,
             Route::Lab => self.lab.get(),
+            Route::Figure => self.figure.get(),
             Route::Exercise => self.exercises.get(),
             Route::Puzzle => self.puzzles.get(),
             Route::Task => self.tasks.get(),
@@ -188,26 +200,27 @@ impl Root {
     }
 
     async fn load(self: Rc<Self>, route: Route) -> Result<(), Failure> {
+        // The styles and the lessons arrive together with the program, not after it.
         let is_first_screen = self.screen.borrow().is_none();
-        let needs_lessons = match route {
-            Route::Lab if is_first_screen => lab_needs_lessons().await?,
-            Route::Lab | Route::Exercise => true,
-            Route::FirstScreen | Route::Puzzle | Route::Task => false,
+        let (download, needs_lessons) = match route {
+            Route::FirstScreen => ("front", false),
+            Route::Lab => ("lab", !is_first_screen),
+            Route::Figure => ("figure", !is_first_screen),
+            Route::Puzzle | Route::Task => ("puzzles", false),
+            Route::Exercise => ("exercises", true),
         };
+        downloads::prefetch(download);
+        downloads::fetch(if route == Route::Figure { "figure-styles" } else { "page-styles" })
+            .await?;
         if needs_lessons {
-            // The lessons arrive together with the program, not after it.
-            downloads::prefetch(if route == Route::Exercise { "exercises" } else { "player" });
             downloads::lessons().await?;
         }
 
         match route {
             Route::FirstScreen => self.front.set(Some(front().await?)),
-            Route::Lab => {
-                self.route.set(router().await?);
-                self.lab.set(Some(lab().await?));
-            }
+            Route::Lab => self.lab.set(Some(self.prepare(lab().await?).await?)),
+            Route::Figure => self.figure.set(Some(self.prepare(figure().await?).await?)),
             Route::Puzzle | Route::Task => {
-                downloads::prefetch("puzzles");
                 downloads::fetch("puzzle-styles").await?;
                 self.puzzles.set(Some(puzzles().await?));
                 self.tasks.set(Some(tasks().await?));
@@ -215,6 +228,15 @@ impl Root {
             Route::Exercise => self.exercises.set(Some(exercises().await?)),
         }
         Ok(())
+    }
+
+    /// Downloads what the address needs on this screen, and takes over its way of finding the screen.
+    async fn prepare(&self, screen: RunScreen) -> Result<Entry, Failure> {
+        if (screen.needs_lessons)() {
+            downloads::lessons().await?;
+        }
+        self.route.set(screen.route);
+        Ok(screen.open)
     }
 
     fn download(self: &Rc<Self>, route: Route) {

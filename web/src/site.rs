@@ -3,8 +3,9 @@
 use crate::ports;
 use raft::Rule;
 use scenario::text;
-use view::words::Language;
-use view::{MISTAKES, Route, Section};
+use view::Route;
+use view_player::words::Language;
+use view_player::{MISTAKES, Section};
 use yew::prelude::*;
 
 /// The product's name, the links, and the menu into which the links and these preferences fold.

@@ -4,8 +4,10 @@
 //! | --- | --- | --- |
 //! | first | Yew, and the choice of the screen | always |
 //! | `front` | the first screen, and the simulator, which the other downloads share | for the first screen |
-//! | `player` | the lab's panels, the stage and the embed | for a link; behind the first screen |
-//! | `card` | the card with its styles (`web/styles/card`), the lanes of the logs, the story's rows, the forecast, the timeline's overview and the small dialogs: the part of the player that its first frame does not need | right after the player, also by an embed |
+//! | `figure` | an embed with its styles (`web/styles/figure.css`) | in a frame, or for `?embed` |
+//! | `lab` | the lab and the lesson view. It shares the player with `figure` | for a link; behind the first screen; for an embed's tool |
+//! | `card` | the card with its styles (`web/styles/card`), the story's rows and the forecast: the part of the player that its first frame does not need | right after `figure` or `lab` |
+//! | `dialogs` | the small dialogs, the timeline's overview (`web/styles/dialogs`) and the walkthrough | right after `lab` |
 //! | `algorithm` | the handlers in Why, and their styles (`web/styles/algorithm`) | on demand; the lab prefetches it |
 //! | `violation` | the story of a violation, and its replay | on demand; the lab prefetches it |
 //! | `lessons` | the English lessons, as text | for a run that names a lesson; otherwise with the tools |

@@ -2,8 +2,8 @@
 
 use crate::ports;
 use gloo_timers::callback::Timeout;
-use view::geometry::Round;
-use view::stage::StageSize;
+use view_player::geometry::Round;
+use view_player::stage::StageSize;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, HtmlElement};

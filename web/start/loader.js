@@ -104,17 +104,24 @@ async function download(name) {
     request.catch(() => requests.delete(file));
     return request;
   }));
-  if (name.endsWith('-styles') && !complete.has(name)) addStyles(String(contents[0]));
+  if (name.endsWith('-styles') && !complete.has(name)) addStyles(name, String(contents[0]));
   complete.set(name, contents);
   if (LANGUAGE_CODES.includes(name)) keepOffline(name);
   return contents;
 }
 
-/** Applies styles after all others. @param {string} text */
-function addStyles(text) {
+/**
+ * Applies styles after all others, but those of a whole screen before those of its tools.
+ * @param {string} name
+ * @param {string} text
+ */
+function addStyles(name, text) {
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(text);
-  document.adoptedStyleSheets.push(sheet);
+  // The page's styles include a figure's, and so replace them.
+  if (name === 'page-styles' && complete.has('figure-styles')) document.adoptedStyleSheets[0] = sheet;
+  else if (name === 'page-styles' || name === 'figure-styles' && !complete.has('page-styles')) document.adoptedStyleSheets.unshift(sheet);
+  else if (name !== 'figure-styles') document.adoptedStyleSheets.push(sheet);
 }
 
 /** The milliseconds after the program's start in which nobody has aimed at a control yet. */
@@ -236,6 +243,7 @@ try {
   const needsLessons = screen !== 'front' && (history.state || /^#(lesson|own|continue)\b/.test(location.hash));
   const [{ default: start }, program] = await Promise.all([
     import(url(js)), fetchFile(url(wasm)), download(screen), needsLessons && download('lessons'),
+    download(screen === 'figure' ? 'figure-styles' : 'page-styles'),
     download(language).catch(() => {}), texts.then(translate),
   ]);
   repeatEarlyClick();

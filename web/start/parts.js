@@ -22,7 +22,9 @@ const loader = (name) => async (/** @type {number} */ callback, /** @type {numbe
 };
 
 export const __wasm_split_load_front = loader('front');
-export const __wasm_split_load_player = loader('player');
+export const __wasm_split_load_figure = loader('figure');
+export const __wasm_split_load_lab = loader('lab');
+export const __wasm_split_load_dialogs = loader('dialogs');
 export const __wasm_split_load_card = loader('card');
 export const __wasm_split_load_algorithm = loader('algorithm');
 export const __wasm_split_load_violation = loader('violation');

@@ -7,7 +7,7 @@
  * @param {string} location.fragment without its `#`
  * @param {boolean} location.isAlone true if the page is no part of another
  * @param {boolean} location.hasRun true if the file or the history's entry holds a run or a log
- * @returns {'front' | 'exercises' | 'puzzles' | 'player'}
+ * @returns {'front' | 'exercises' | 'puzzles' | 'lab' | 'figure'}
  */
 export function screenAt({ fragment, isAlone, hasRun }) {
   // Mail programs and social networks append their own parameters.
@@ -15,7 +15,7 @@ export function screenAt({ fragment, isAlone, hasRun }) {
   if (isAlone && (/^start(\/[1-4])?$/.test(name) || (!name && !hasRun))) return 'front';
   if (/^own(?![a-zA-Z\d])/.test(fragment)) return 'exercises';
   if (/^puzzle(?![a-zA-Z\d])/.test(fragment)) return 'puzzles';
-  return 'player';
+  return isAlone ? 'lab' : 'figure';
 }
 
 /** The facts about this page that decide its screen. */

@@ -12,7 +12,7 @@ const LINK = '#AQa4MtqcjSf-s38UTF-XFHmluWmT3z3PJIQ8';
 const SCENARIO = `#scenario/${encodeURIComponent('raft-scenario 1\nservers 3\n')}`;
 // The first screen's own files, some of which the player shares, are not on demand.
 const ON_DEMAND = /\/raft-playground-\w{8}_(?!bg|[\w-]*front)([\w-]+)\.(?:wasm|txt|json)$/;
-const PLAYER = /_(?![\w-]*front)[\w-]*player[\w-]*\.wasm$/;
+const LAB = /_(?![\w-]*front)[\w-]*lab[\w-]*\.wasm$/;
 const TOOLS = /_tools\.wasm$/;
 
 /** A page whose requests for `pattern` wait, until `answer` gives them a handler. `names` are the on-demand files so far. */
@@ -43,7 +43,13 @@ test('the first screen plays without any other download, and a click on the lab 
   assert.equal(await page.locator('.download').count(), 0);
 });
 
-test('an embed downloads the player and the card, and a tool or the lessons only if it may show them', async (t) => {
+/** The addresses that a page has fetched, and that match. */
+async function requested(page, pattern) {
+  const urls = await page.evaluate(() => performance.getEntriesByType('resource').map((entry) => entry.name));
+  return urls.filter((url) => pattern.test(url));
+}
+
+test('an embed downloads nothing of the lab, and a tool or the lessons only if it may show them', async (t) => {
   for (const [address, others] of [[`?embed${SCENARIO}`, []], [`?embed&panels=cluster,logs,why,client,timeline,roles${LINK}`, []], ['?embed#lesson/clean-election', ['lessons']]]) {
     const { page, names } = await open(t, address);
     await page.locator('[data-name=server-S1]').click();
@@ -53,17 +59,32 @@ test('an embed downloads the player and the card, and a tool or the lessons only
     await page.locator('[data-name=server-S1].is-down').waitFor();
     // Longer than the delay of a prefetch, on the page's own clock.
     await passes(page, 200);
-    assert.deepEqual(names.filter((it) => !/player|card/.test(it)), others);
+    assert.deepEqual(names.filter((it) => !/figure|card/.test(it)), others);
+    assert.deepEqual(await requested(page, /_(page|dialogs|tools)\.css$/), []);
     if (!hasWhy) continue;
 
     // A step switches Why to the algorithm.
     await page.keyboard.press('ArrowRight');
     await page.locator('.why .algorithm').waitFor();
-    assert.deepEqual(names.filter((it) => !/player|card|algorithm/.test(it)), others);
+    assert.deepEqual(names.filter((it) => !/figure|card|algorithm/.test(it)), others);
   }
   const { page, names } = await open(t, `?embed&panels=cluster,rules${SCENARIO}`);
   await page.locator('.drawer').getByText('Leader election').waitFor();
   assert.ok(names.includes('tools') && !names.includes('import'), String(names));
+});
+
+test('a tool that a host names later brings the lab, and gets the reader’s run', async (t) => {
+  const host = await servePages({ '/': `<script src="${here.dist.url}embed.js"></script><raft-playground src="${SCENARIO}" start="1s"></raft-playground>` });
+  t.after(() => host.close());
+  const { page, names } = await open(t, host.url);
+  const embed = page.locator('raft-playground');
+  const before = await embed.evaluate(async (element) => { await element.act('crash S2'); return element.state(); });
+  assert.deepEqual(names.filter((it) => !/figure|card/.test(it)), []);
+
+  await embed.evaluate((element) => element.setAttribute('panels', 'cluster,text'));
+  await page.frameLocator('iframe').locator('.drawer').getByText('crash S2').waitFor();
+  assert.deepEqual(await embed.evaluate((element) => element.state()), before);
+  assert.ok(names.some((it) => it.includes('lab') && !it.includes('figure')), String(names));
 });
 
 test('the calls of a host stay in order while the lessons or a language arrive', async (t) => {
@@ -165,8 +186,8 @@ test('a replaced build offers Reload, which keeps the run and a draft', async (t
   await page.locator('[data-name=server-S2].is-down').waitFor();
 });
 
-test('without the player, Cancel returns to the first screen and Retry opens the lab', async (t) => {
-  const { page, answer } = await open(t, '', PLAYER);
+test('without the lab, Cancel returns to the first screen and Retry opens the lab', async (t) => {
+  const { page, answer } = await open(t, '', LAB);
   answer((route) => route.abort());
   const lab = page.locator('.front:not(.is-painted)').getByRole('link', { name: 'Lab', exact: true });
   await lab.click();

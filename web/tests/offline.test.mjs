@@ -295,7 +295,7 @@ test('a reader who saves data gets no worker, and each part only on demand', asy
   context.on('request', (request) => requested.push(request.url()));
   const page = await context.newPage();
   await page.goto(dist.url, { waitUntil: 'networkidle' });
-  assert.deepEqual(requested.filter((url) => /player.*wasm/.test(url) && !url.includes('front')), []);
+  assert.deepEqual(requested.filter((url) => /lab.*wasm/.test(url) && !url.includes('front')), []);
 
   await page.goto(dist.lab);
   // A short window shows the card only during a selection.

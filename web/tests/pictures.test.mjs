@@ -94,7 +94,7 @@ for (const [position, file] of sample([...readdirSync(CORPUS).entries()])) {
 }
 
 test('the runs together have every mark', () => {
-  const table = readFileSync(path('crates/view/src/drawing/mark.rs'), 'utf8');
+  const table = readFileSync(path('crates/view-player/src/drawing/mark.rs'), 'utf8');
   const marks = [...table.matchAll(/^ {4}\w+ = "(.*)",$/gm)].map(([, name]) => name);
   const pictures = readdirSync(CORPUS).map((file) => exported(file).svg).join('');
   assert.ok(marks.includes('is-snapshot'));

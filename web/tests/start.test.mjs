@@ -58,7 +58,7 @@ for (const [hash, width, height, colorScheme] of [
     let release;
     const held = new Promise((done) => { release = done; });
     await page.route('**/*.{wasm,woff2}', () => {});
-    await page.route('**/page-*.css', async (route) => { await held; await route.continue(); });
+    await page.route('**/*_page.css', async (route) => { await held; await route.continue(); });
     await page.goto(here.dist.url + hash, { waitUntil: 'commit' });
     await page.waitForFunction(() => performance.getEntriesByName('first-contentful-paint').length === 1);
     await page.locator(hash ? '.wait' : '.is-painted').waitFor();
@@ -70,7 +70,7 @@ for (const [hash, width, height, colorScheme] of [
     }));
     const before = await look();
     release();
-    await page.waitForFunction(() => document.styleSheets.length === 2);
+    await page.waitForFunction(() => document.adoptedStyleSheets.length === 1);
     assert.deepEqual(await look(), before);
   });
 }

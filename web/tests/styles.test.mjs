@@ -11,9 +11,15 @@ const SHEETS = globSync('web/styles/**/*.css', { cwd: ROOT });
 const withoutComments = (file) => read(file).replace(/\/\*.*?\*\//gs, '');
 
 test('an entry imports each stylesheet into a layer', () => {
-  const entries = SHEETS.filter((file) => ['page.css', 'index.css'].includes(basename(file)));
+  const entries = SHEETS.filter((file) => ['page.css', 'figure.css', 'index.css'].includes(basename(file)));
   const imported = entries.flatMap((entry) => Array.from(read(entry).matchAll(/@import "(.*)" layer\(/g), ([, path]) => join(dirname(entry), path)));
   assert.deepEqual(SHEETS.filter((file) => !entries.includes(file) && !imported.includes(file)), ['web/styles/media.css']);
+});
+
+test('a figure has some of the page’s stylesheets, in the same order', () => {
+  const [page, figure] = ['page', 'figure'].map((name) => read(`web/styles/${name}.css`).match(/@import .*/g));
+  assert.deepEqual(page.filter((line) => figure.includes(line)), figure);
+  assert.ok(figure.length < page.length);
 });
 
 test('the stylesheets and the program ask only for named layouts', () => {

@@ -80,7 +80,7 @@ test('with cached scripts, every screen works after an upgrade', SLOW, async (t)
   }
 });
 
-for (const [missing, cached] of [['loader', /\.html$/], ['player', /(\.html|\.js|\.css|_bg\.wasm)$/]]) {
+for (const [missing, cached] of [['loader', /\.html$/], ['lab', /(\.html|\.js|\.css|_bg\.wasm)$/]]) {
   test(`a cached page whose ${missing} an upgrade has removed loads the new build`, async (t) => {
     const previous = earlierBuild();
     const { deploy, visit } = await open(t, previous, cached);

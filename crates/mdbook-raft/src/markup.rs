@@ -2,7 +2,7 @@
 
 use crate::Book;
 use crate::fence::Fence;
-use render_embed::{Context, Error, Figure, Source};
+use render_embed::{Context, Error, FigureSource, Source};
 use std::path::Path;
 
 /// The replacement of a fence.
@@ -36,14 +36,14 @@ pub(crate) fn markup(fence: &Fence, book: &Book, chapter: &str) -> Result<Markup
     let context = Context { playground: href.as_deref(), language: &book.language, read: &read };
     let source = Source { attributes: &[], info: &fence.info, text: &fence.text };
     let indented = |error: Error| Error { column: fence.indent + error.column, ..error };
-    let figure = Figure::new(source, context)
+    let figure = FigureSource::new(source, context)
         .map_err(|errors| errors.into_iter().map(indented).collect::<Vec<_>>())?;
 
     let html = html(&figure, book);
     Ok(Markup { html, warnings: figure.warnings.into_iter().map(indented).collect() })
 }
 
-fn html(figure: &Figure, book: &Book) -> String {
+fn html(figure: &FigureSource, book: &Book) -> String {
     let picture = &figure.picture;
     let playground = if book.is_html { book.playground.as_ref() } else { None };
     let Some(playground) = playground else {

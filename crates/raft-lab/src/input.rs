@@ -6,7 +6,7 @@ use scenario::{Language, OpenError, OpenedRun, RunSource, Scenario};
 use std::fs;
 use std::io::stdin;
 use std::path::{Path, PathBuf};
-use view::puzzle::Address;
+use view_figure::puzzle::Address;
 use walkdir::WalkDir;
 
 /// The contents of a file, the standard input or a link.

@@ -9,7 +9,7 @@ use scenario::{Game, Language, Level, Move, rows, text};
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
-use view::puzzle::{Address, DecisiveStep, LEVELS, history, violation};
+use view_figure::puzzle::{Address, DecisiveStep, LEVELS, history, violation};
 
 pub(crate) fn puzzle(args: &Puzzle) -> Result<ExitCode> {
     let language = args.language.value;

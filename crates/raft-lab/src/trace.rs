@@ -15,7 +15,7 @@ use sim::{Run, Timeline, World};
 use sim_pseudocode::{LineId, Listing};
 use std::collections::BTreeMap;
 use std::process::ExitCode;
-use view::tools::parse_line;
+use view_player::tools::parse_line;
 
 /// The first line of a trace in JSON.
 #[derive(Debug, Serialize)]

@@ -6,15 +6,12 @@ use crate::task::with_task;
 use render_picture::{AnimationRange, FigureOptions, Speed, responsive_puzzle, responsive_svg};
 use scenario::{Severity, graded_warnings};
 use sim::Time;
-use view::choice::Theme;
-use view::embed::EmbedOptions;
-use view::msg::Msg;
-use view::panel::Chrome;
-use view::puzzle::{Address, Session};
-use view::store::Store;
-use view::tools::figure_options;
-use view::words::Language;
-use view::{EmbedMoment, TaskView, puzzle_fragment, words};
+use view_figure::embed::EmbedOptions;
+use view_figure::puzzle::{Address, Session, puzzle_fragment};
+use view_figure::{Figure, TaskView, figure_options};
+use view_player::panel::Header;
+use view_player::words::Language;
+use view_player::{EmbedMoment, Player, PlayerMsg, words};
 
 /// A code block or an element, as its author wrote it.
 #[derive(Clone, Copy, Debug, Default)]
@@ -44,7 +41,7 @@ pub struct Context<'a> {
 
 /// A checked figure.
 #[derive(Clone, Debug)]
-pub struct Figure {
+pub struct FigureSource {
     pub(crate) options: Options,
     pub(crate) autoplays: bool,
     /// The title of the run, unless an option gives one.
@@ -96,7 +93,7 @@ fn warnings(text: &str, src: &str) -> Vec<Error> {
     all
 }
 
-impl Figure {
+impl FigureSource {
     /// Checks a source and draws it. The picture is empty for a file that only the reader's browser can fetch.
     ///
     /// # Errors
@@ -132,51 +129,54 @@ impl Figure {
         let src = figure.src.clone();
         let (home, run) = src.split_once('#').unwrap_or(("", &src));
         let language = words::of_codes(context.language.split(',')).unwrap_or(Language::ENGLISH);
-        let mut store = open(run, &embed, language).map_err(Error::of_block)?;
-        let first_link = store.link().ok();
+        let mut shown = open(run, &embed, language).map_err(Error::of_block)?;
+        let first_link = shown.player().link().ok();
 
         let puzzle = puzzle(run, language).map_err(Error::of_block)?;
         if puzzle.is_none()
-            && let Some(options) = figure.choose_defaults(&store)
+            && let Some(options) = figure.choose_defaults(&shown)
         {
             embed = options.embed().map_err(Error::of_block)?;
-            store = open(run, &embed, language).map_err(Error::of_block)?;
+            shown = open(run, &embed, language).map_err(Error::of_block)?;
         }
 
+        let player = shown.player();
         let home = if home.is_empty() { context.playground } else { Some(home) };
-        let href = home.map(|home| format!("{home}#{}", linked_fragment(run, &store)));
+        let href = home.map(|home| format!("{home}#{}", linked_fragment(run, player)));
         let picture = match &puzzle {
             Some(puzzle) => figure.draw_puzzle(puzzle, &embed, href.as_deref()),
-            None => figure.draw(run, &store, &embed, href.as_deref()),
+            None => figure.draw(run, &shown, &embed, href.as_deref()),
         };
         figure.picture = picture.map_err(Error::of_block)?;
 
         if puzzle.is_none() {
-            figure.share_fragment = Some(share_fragment(run, &store, &embed));
+            figure.share_fragment = Some(share_fragment(run, &shown, &embed));
         }
-        figure.end = store.outcome_time().to_string();
+        figure.end = player.outcome_time().to_string();
         figure.link = if text.is_some() { first_link } else { None };
         if figure.options.get("title").is_none() {
-            figure.title.clone_from(&Chrome::of(&store).header.title);
+            figure.title = Header::of(player).title;
         }
         Ok(figure)
     }
 
     /// Sets the omitted options that depend on the run. Returns those of the picture; none if the run changes nothing.
-    fn choose_defaults(&mut self, store: &Store) -> Option<Options> {
+    fn choose_defaults(&mut self, figure: &Figure) -> Option<Options> {
+        let player = figure.player();
         let has_any = |names: &[&str]| names.iter().any(|name| self.options.get(name).is_some());
         // A task has the stage, which shows its logs.
-        let needs_logs =
-            !has_any(&["panels", "height"]) && store.attempt().is_none() && store.has_requests();
+        let needs_logs = !has_any(&["panels", "height"])
+            && figure.frame().attempt().is_none()
+            && player.has_requests();
         // An empty cluster makes a poor picture, and so do logs without the scenario's writes.
         let hides_writes =
-            needs_logs && self.src.starts_with("scenario/") && store.awaits_requests();
+            needs_logs && self.src.starts_with("scenario/") && player.awaits_requests();
         let needs_outcome = !has_any(&["start", "from", "line", MOVING])
             && !self.autoplays
-            && (store.starts_empty() || hides_writes);
+            && (player.starts_empty() || hides_writes);
 
         if needs_outcome {
-            self.options.set("start", view::embed::OUTCOME);
+            self.options.set("start", view_figure::embed::OUTCOME);
         }
 
         // The player adds the logs by itself, so the element needs no attribute for them.
@@ -203,23 +203,24 @@ impl Figure {
     fn draw(
         &self,
         run: &str,
-        store: &Store,
+        figure: &Figure,
         embed: &EmbedOptions,
         href: Option<&str>,
     ) -> Result<String, String> {
+        let player = figure.player();
         let is_moving = self.options.get(MOVING).is_some();
-        let animation = if is_moving { Some(passage(run, store, embed)?) } else { None };
+        let animation = if is_moving { Some(passage(run, player, embed)?) } else { None };
         let options = FigureOptions {
-            stage: store.stage_size(),
+            stage: player.stage.size,
             theme: embed.theme,
             href,
             height: self.options.height()?,
             animation: animation.as_ref().map(|(run, passage)| (run, *passage)),
         };
 
-        let picture = responsive_svg(store, options);
-        Ok(match TaskView::of(store) {
-            Some(task) => with_task(&picture, &task, store.language().code()),
+        let picture = responsive_svg(figure, options);
+        Ok(match TaskView::of(figure.frame(), player) {
+            Some(task) => with_task(&picture, &task, player.language.code()),
             None => picture,
         })
     }
@@ -287,12 +288,12 @@ fn validated(text: &str) -> Result<Option<String>, Vec<Error>> {
 }
 
 /// The fragment to which a picture links: the shown moment, or else the run as it was given.
-fn linked_fragment(run: &str, store: &Store) -> String {
+fn linked_fragment(run: &str, player: &Player) -> String {
     if Address::parse(run).is_some() {
         return run.to_owned();
     }
 
-    match (store.link(), store.algorithm_option()) {
+    match (player.link(), player.algorithm_option()) {
         (Ok(link), Some(word)) => format!("{link};{word}"),
         (Ok(link), None) => link,
         (Err(_), _) => run.to_owned(),
@@ -300,16 +301,17 @@ fn linked_fragment(run: &str, store: &Store) -> String {
 }
 
 /// The fragment with the panels and the range of an embedded store.
-fn share_fragment(run: &str, store: &Store, embed: &EmbedOptions) -> String {
-    let mut words = vec![linked_fragment(run, store)];
-    if store.attempt().is_none() {
-        let now = store.timeline().now();
-        let until = embed.end().unwrap_or_else(|| store.outcome_time());
+fn share_fragment(run: &str, figure: &Figure, embed: &EmbedOptions) -> String {
+    let player = figure.player();
+    let mut words = vec![linked_fragment(run, player)];
+    if figure.frame().attempt().is_none() {
+        let now = player.timeline().now();
+        let until = embed.end().unwrap_or_else(|| player.outcome_time());
         let from = embed.from().unwrap_or(if now < until { now } else { Time::ZERO });
 
         // The algorithm explains one event, which must stay the moment of the figure.
         let until =
-            if store.algorithm_option().is_some() || now == until { None } else { Some(until) };
+            if player.algorithm_option().is_some() || now == until { None } else { Some(until) };
         words.extend(figure_options(embed.panels(), Some(from), until));
     }
     words.join(";")
@@ -319,55 +321,55 @@ fn share_fragment(run: &str, store: &Store, embed: &EmbedOptions) -> String {
 fn puzzle(run: &str, language: Language) -> Result<Option<Session>, String> {
     let fragment = puzzle_fragment(run).unwrap_or_else(|| run.to_owned());
     let Some(address) = Address::parse(&fragment) else { return Ok(None) };
-    Session::open(&address, language, Theme::System).map(Some)
+    Session::open(&address, language).map(Some)
 }
 
-/// The state with which the player starts, paused.
-fn open(run: &str, embed: &EmbedOptions, language: Language) -> Result<Store, String> {
+/// The state with which the figure starts, paused.
+fn open(run: &str, embed: &EmbedOptions, language: Language) -> Result<Figure, String> {
     let puzzle = Address::parse(run).map(|address| address.text(language)).transpose()?;
     let run = puzzle.as_deref().unwrap_or(run);
 
-    let mut store = Store::embedded("", run, (embed.clone(), Vec::new()), language);
+    let mut figure = Figure::open("", run, (embed.clone(), Vec::new()), language);
     // Distant moments are reached piece by piece.
-    while store.is_seeking() {
-        store.dispatch(Msg::Tick(0.0));
+    while figure.player().is_seeking() {
+        figure.dispatch(PlayerMsg::Tick(0.0));
     }
-    if store.is_moving() {
-        store.dispatch(Msg::PlayOrPause);
+    if figure.player().is_moving() {
+        figure.dispatch(PlayerMsg::PlayOrPause);
     }
 
-    match Chrome::of(&store).notice {
+    match figure.frame().notice(figure.player()) {
         Some(notice) if notice.is_error => Err(notice.text),
-        Some(_) | None => Ok(store),
+        Some(_) | None => Ok(figure),
     }
 }
 
 /// The run of a moving picture, and its part from the embed's start to its end.
 fn passage(
     run: &str,
-    store: &Store,
+    player: &Player,
     embed: &EmbedOptions,
-) -> Result<(Store, AnimationRange), String> {
-    if store.algorithm_option().is_some() {
+) -> Result<(Player, AnimationRange), String> {
+    if player.algorithm_option().is_some() {
         return Err(format!(
             "{MOVING}: expected why in an animation, found algorithm; remove one of them"
         ));
     }
 
     let (from, until) = match embed.from() {
-        Some(from) => (from, embed.exact_end().or(Some(EmbedMoment::at(store.outcome_time())))),
-        None => (store.timeline().now(), embed.exact_end()),
+        Some(from) => (from, embed.exact_end().or(Some(EmbedMoment::at(player.outcome_time())))),
+        None => (player.timeline().now(), embed.exact_end()),
     };
     let until = until.filter(|end| end.time > from);
     let example = format!("{}s", from.0 / 1_000_000 + 2);
     let until =
         until.ok_or(format!("{MOVING}: expected an end after {from}, such as end={example}"))?;
 
-    let store = render_picture::open(run, Some(from), store.language())?;
+    let player = render_picture::open(run, Some(from), player.language)?;
     let speed = match embed.from() {
         _ if embed.has_fixed_speed() => Speed::Slowdown(embed.slowdown()),
         Some(_) => Speed::Fit,
-        None => Speed::Slowdown(store.default_slowdown(from)),
+        None => Speed::Slowdown(player.default_slowdown(from)),
     };
-    Ok((store, AnimationRange { from, until, speed }))
+    Ok((player, AnimationRange { from, until, speed }))
 }

@@ -1,6 +1,6 @@
 //! The WebAssembly interface for the player's command and plugins. `web/player/engine/engine.d.ts` has its types.
 
-use crate::embed::{Context, Figure, Source};
+use crate::embed::{Context, FigureSource, Source};
 use js_sys::{Array, Function, Uint8Array};
 use wasm_bindgen::prelude::*;
 
@@ -31,7 +31,7 @@ pub fn render_block(
     };
     let context = Context { playground: Some(playground), language, read: &read };
     let figure =
-        Figure::new(Source { attributes: &[], info, text }, context).map_err(|errors| {
+        FigureSource::new(Source { attributes: &[], info, text }, context).map_err(|errors| {
             let lines: Vec<String> = errors.iter().map(|it| it.located(file, line)).collect();
             JsError::new(&lines.join("\n"))
         })?;

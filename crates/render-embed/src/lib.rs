@@ -16,7 +16,7 @@ mod options;
 mod page;
 mod scan;
 mod task;
-pub use embed::{Context, Figure, Source};
+pub use embed::{Context, FigureSource, Source};
 pub use error::Error;
 pub use options::{escape, percent_encode};
 pub use page::{Rendered, render_page};

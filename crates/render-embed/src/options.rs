@@ -1,7 +1,7 @@
 //! The options of a figure: the attributes of its element.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use view::embed::EmbedOptions;
+use view_figure::embed::EmbedOptions;
 
 /// The attributes that the element handles itself. The player handles those of [`EmbedOptions`].
 const ELEMENT: [&str; 4] = ["src", "height", "title", "load"];

@@ -1,6 +1,6 @@
 //! An HTML page with a picture in each of its embeds.
 
-use crate::embed::{Context, Figure, Source, is_file};
+use crate::embed::{Context, FigureSource, Source, is_file};
 use crate::error::Error;
 use crate::options::escape;
 use crate::scan::{Found, Script, scan};
@@ -140,7 +140,7 @@ fn render(
         return Err(Error::of_block(message.to_owned()));
     }
     let source = Source { attributes: &found.attributes, info: "", text };
-    let mut figure = Figure::new(source, context)?;
+    let mut figure = FigureSource::new(source, context)?;
     if found.is_element() {
         // A scenario file can change after its page was rendered.
         let outdated = if is_file(src) { found.figure.clone() } else { None };

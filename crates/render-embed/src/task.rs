@@ -1,7 +1,7 @@
 //! The task and the buttons below the picture of an operated figure. `web/element/task.js` gives them their behaviour.
 
 use crate::options::escape;
-use view::TaskView;
+use view_figure::TaskView;
 
 /// The class of the element around them.
 pub(crate) const TASK_CLASS: &str = "raft-task";

@@ -13,13 +13,11 @@ use crate::svg_writer::SvgWriter;
 use crate::{Picture, UnsupportedPanel, cluster, description, document, palette};
 use sim::Time;
 use std::rc::Rc;
-use view::drawing::ScreenSpeed;
-use view::msg::Msg;
-use view::panel::{Chrome, Header, Motion};
-use view::stage::{StageMark, StageSize, marks};
-use view::store::Store;
-use view::tools::StoryMsg;
-use view::{EmbedMoment, RunView};
+use view_player::drawing::ScreenSpeed;
+use view_player::panel::{Header, Motion};
+use view_player::stage::{StageMark, StageSize, marks};
+use view_player::tools::StoryMsg;
+use view_player::{EmbedMoment, Player, PlayerMsg, RunView};
 
 /// The most records that are all drawn. Of a range with more, about as many moments are.
 const MAX_RECORDS: u64 = 1_500;
@@ -34,8 +32,8 @@ impl Picture {
     ///
     /// # Errors
     /// A panel that no picture has.
-    pub fn play(&self, store: &Store, range: AnimationRange) -> Result<String, UnsupportedPanel> {
-        self.play_on(store, range, None)
+    pub fn play(&self, player: &Player, range: AnimationRange) -> Result<String, UnsupportedPanel> {
+        self.play_on(player, range, None)
     }
 
     /// The same with a stage of this size in the place of the cluster, if one is given.
@@ -44,25 +42,25 @@ impl Picture {
     /// A panel that no picture has.
     pub fn play_on(
         &self,
-        store: &Store,
+        player: &Player,
         range: AnimationRange,
         stage: Option<StageSize>,
     ) -> Result<String, UnsupportedPanel> {
         self.check()?;
-        Ok(self.animation(store, range, stage))
+        Ok(self.animation(player, range, stage))
     }
 
     /// The same for panels that are known to be supported.
     pub(crate) fn animation(
         &self,
-        store: &Store,
+        player: &Player,
         range: AnimationRange,
         stage: Option<StageSize>,
     ) -> String {
         let Animation { drawing, height, header, when, description } =
-            self.animate(store, range, stage, true);
+            self.animate(player, range, stage, true);
 
-        let sheet = SvgWriter::new(Palette::of(self.theme), store.language());
+        let sheet = SvgWriter::new(Palette::of(self.theme), player.language);
         let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), height + 10.0);
         let svg = document(&header, sheet, (&when, &description), &drawing, size);
         let svg = palette::themed(svg, self.theme);
@@ -73,20 +71,20 @@ impl Picture {
     /// the story's newest row before the state of the cluster.
     pub(crate) fn animate(
         &self,
-        store: &Store,
+        player: &Player,
         range: AnimationRange,
         stage: Option<StageSize>,
         has_story: bool,
     ) -> Animation {
-        let pace = Pace::of(store, range);
-        let mut scenes = Scenes::new(self, store, range.until, stage, has_story);
-        let last_record = scenes.store.timeline().record();
+        let pace = Pace::of(player, range);
+        let mut scenes = Scenes::new(self, player, range.until, stage, has_story);
+        let last_record = scenes.player.timeline().record();
 
         scenes.seek(EmbedMoment::at(range.from));
-        scenes.speed = ScreenSpeed::at_rate(&scenes.store, pace.lowest_rate());
-        let opening = description(&scenes.store, &scenes.run_view());
-        let first_header = Chrome::of(&scenes.store).header;
-        let first_clock = Motion::of(&scenes.store).clock;
+        scenes.speed = ScreenSpeed::at_rate(&scenes.player, pace.lowest_rate());
+        let opening = description(&scenes.player, &scenes.run_view());
+        let first_header = Rc::new(Header::of(&scenes.player));
+        let first_clock = Motion::of(&scenes.player).clock;
 
         let mut recorder = Recorder::new(scenes);
         recorder.record_until(last_record);
@@ -95,9 +93,9 @@ impl Picture {
         let last = recorder.record();
 
         // The heading stands for the whole range, which may be standard Raft at only one of its ends.
-        let store = &recorder.scenes.store;
-        let last_header = Chrome::of(store).header;
-        let motion = Motion::of(store);
+        let player = &recorder.scenes.player;
+        let last_header = Rc::new(Header::of(player));
+        let motion = Motion::of(player);
         let still = recorder.scenes.draw(&last, Some(&motion)).into_text();
         let panels = recorder.panels(&last, &pace);
         let (captions, last_caption, caption_height) = recorder.captions(&pace);
@@ -148,10 +146,10 @@ impl Recorder {
     fn record_until(&mut self, last_record: u64) {
         self.record();
 
-        let first_record = self.scenes.store.timeline().record();
+        let first_record = self.scenes.player.timeline().record();
         let stride = last_record.saturating_sub(first_record).div_ceil(MAX_RECORDS).max(1);
         for record in (first_record + stride..=last_record).step_by(stride as usize) {
-            self.scenes.store.dispatch(Msg::Story(StoryMsg::Seek(record)));
+            self.scenes.player.dispatch(PlayerMsg::Story(StoryMsg::Seek(record)));
             self.record();
         }
     }
@@ -159,7 +157,7 @@ impl Recorder {
     /// Records this moment, and returns its panels.
     fn record(&mut self) -> RunView {
         let run = self.scenes.run_view();
-        let now = self.scenes.store.timeline().now();
+        let now = self.scenes.player.timeline().now();
         self.record_flights(&run, now);
 
         let svg = self.scenes.draw(&run, None);
@@ -177,9 +175,9 @@ impl Recorder {
     }
 
     fn record_flights(&mut self, run: &RunView, now: Time) {
-        let Scenes { picture, store, stage, .. } = &self.scenes;
+        let Scenes { picture, player, stage, .. } = &self.scenes;
         let ring = cluster::ring(run, picture.width);
-        let staged = stage.map(|plan| StageAt::of(store, plan));
+        let staged = stage.map(|plan| StageAt::of(player, plan));
         let stage = staged.map(|it| (it.layout(picture.width), it));
         let setting = |id| match &stage {
             Some((layout, StageAt { scene, .. })) => {
@@ -198,14 +196,14 @@ impl Recorder {
                 }
             }
         }
-        self.flights.record(store.timeline().world(), &setting, &looks, now);
+        self.flights.record(player.timeline().world(), &setting, &looks, now);
     }
 
     /// The animated panels. `run` is their last moment.
     fn panels(&self, run: &RunView, pace: &Pace) -> String {
-        let Scenes { picture, store, stage, .. } = &self.scenes;
+        let Scenes { picture, player, stage, .. } = &self.scenes;
         let radius = match stage {
-            Some(plan) => StageAt::of(store, *plan).layout(picture.width).radius(),
+            Some(plan) => StageAt::of(player, *plan).layout(picture.width).radius(),
             None => cluster::ring(run, picture.width).radius,
         };
 

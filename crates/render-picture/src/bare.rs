@@ -4,9 +4,9 @@ use crate::FONTS;
 use crate::palette::{Palette, dark_rules};
 use crate::stage::draw_bare;
 use crate::svg_writer::SvgWriter;
-use view::choice::Theme;
-use view::geometry::Round;
-use view::stage::Scene;
+use view_player::choice::Theme;
+use view_player::geometry::Round;
+use view_player::stage::Scene;
 
 /// The distance between the edges and the drawing, above and below it.
 const PADDING: f64 = 12.0;

@@ -4,10 +4,10 @@ use crate::palette::Palette;
 use crate::shape::svg;
 use crate::svg_writer::SvgWriter;
 use sim::MessageKind;
-use view::RunView;
-use view::drawing::{ClusterDrawing, Colour, Mark, MessageDrawing, Shape, icons};
-use view::geometry::{Ring, Size};
-use view::panel::Motion;
+use view_player::RunView;
+use view_player::drawing::{ClusterDrawing, Colour, Mark, MessageDrawing, Shape, icons};
+use view_player::geometry::{Ring, Size};
+use view_player::panel::Motion;
 
 /// The height of the ring, as in an embedded playground.
 const HEIGHT: f64 = 268.0;

@@ -11,14 +11,12 @@ use std::fs;
 use std::io::{ErrorKind, Write, stdin, stdout};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use view::EmbedMoment;
-use view::choice::{Panel, Theme};
-use view::embed::rate;
-use view::msg::Msg;
-use view::stage::StageSize;
-use view::store::Store;
-use view::tools::{ALGORITHM, AlgorithmMsg, Purpose};
-use view::words::Language;
+use view_figure::embed::rate;
+use view_player::choice::{Panel, Theme};
+use view_player::stage::StageSize;
+use view_player::tools::{ALGORITHM, AlgorithmMsg, Purpose};
+use view_player::words::Language;
+use view_player::{EmbedMoment, Player, PlayerMsg};
 
 /// Draw a moment of a run as SVG or PNG, or a time span as an animated SVG or a GIF.
 #[derive(Debug, Parser)]
@@ -252,24 +250,24 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
         Some(moment) => Some(moment.time_in(&opened)?),
         None => end,
     };
-    let store: Store = show(opened, at, args.lang)?;
+    let player: Player = show(opened, at, args.lang)?;
 
     if let Some((from, until)) = args.mermaid {
-        let diagram = mermaid(&store, from, until, args.heartbeats);
+        let diagram = mermaid(&player, from, until, args.heartbeats);
         return diagram.map(String::into_bytes).map_err(|error| error.to_string());
     }
     if args.text {
-        return Ok(store.trace().into_bytes());
+        return Ok(player.trace().into_bytes());
     }
     if args.from.is_some() || args.to.is_some() || format == Format::Gif {
-        return draw_animation(args, format, to, &picture, &store);
+        return draw_animation(args, format, to, &picture, &player);
     }
 
-    let store = with_algorithm(args, store)?;
-    if args.at.is_none() && args.line.is_none() && store.starts_empty() {
+    let player = with_algorithm(args, player)?;
+    if args.at.is_none() && args.line.is_none() && player.starts_empty() {
         eprintln!("{EMPTY_START}");
     }
-    let svg = picture.draw_on(&store, stage(args, &store)).map_err(|why| why.to_string())?;
+    let svg = picture.draw_on(&player, stage(args, &player)).map_err(|why| why.to_string())?;
     let svg = palette::themed(svg, picture.theme);
     match format {
         Format::Png(scale) => png::png(&svg, scale, args.lang),
@@ -278,18 +276,18 @@ fn render(args: &Arguments) -> Result<Vec<u8>, String> {
 }
 
 /// Turns to the algorithm, and goes to a line, if the arguments ask for that.
-fn with_algorithm(args: &Arguments, mut store: Store) -> Result<Store, String> {
+fn with_algorithm(args: &Arguments, mut player: Player) -> Result<Player, String> {
     if let Some(line) = &args.line {
         let purpose =
             if args.at.is_some() { Purpose::OpenFromStart } else { Purpose::OpenAnywhere };
-        store.dispatch(Msg::Algorithm(AlgorithmMsg::Find(line.clone(), purpose)));
-        return finish_seek(store).map_err(|why| format!("--line: {why}"));
+        player.dispatch(PlayerMsg::Algorithm(AlgorithmMsg::Find(line.clone(), purpose)));
+        return finish_seek(player).map_err(|why| format!("--line: {why}"));
     }
 
-    if args.panels.contains(&Panel::Algorithm) && store.algorithm_option().is_none() {
-        store.show_options(&[ALGORITHM.to_owned()]);
+    if args.panels.contains(&Panel::Algorithm) && player.algorithm_option().is_none() {
+        player.show_options(&[ALGORITHM.to_owned()]);
     }
-    Ok(store)
+    Ok(player)
 }
 
 /// The span as a picture that plays, to `to` or else to the moment of the store.
@@ -298,7 +296,7 @@ fn draw_animation(
     format: Format,
     to: Option<Time>,
     picture: &Picture,
-    store: &Store,
+    player: &Player,
 ) -> Result<Vec<u8>, String> {
     if matches!(format, Format::Png(_)) {
         return Err("expected an SVG or a GIF, found a PNG, which cannot be animated".to_owned());
@@ -309,22 +307,22 @@ fn draw_animation(
     picture.check().map_err(|error| error.to_string())?;
 
     let is_gif = format == Format::Gif;
-    let from = args.from.unwrap_or(if is_gif { store.first_action_start() } else { Time::ZERO });
-    let until = to.map_or(store.exact_moment(), EmbedMoment::at);
+    let from = args.from.unwrap_or(if is_gif { player.first_action_start() } else { Time::ZERO });
+    let until = to.map_or(player.exact_moment(), EmbedMoment::at);
     if until.time <= from {
         return Err(format!("--to: expected a moment after {from}, found {}", until.time));
     }
 
     let default_speed =
-        if is_gif { Speed::Fit } else { Speed::Slowdown(store.default_slowdown(from)) };
+        if is_gif { Speed::Fit } else { Speed::Slowdown(player.default_slowdown(from)) };
     let range = AnimationRange { from, until, speed: args.speed.unwrap_or(default_speed) };
-    let stage = stage(args, store);
+    let stage = stage(args, player);
     if !is_gif {
-        let svg = picture.animation(store, range, stage);
+        let svg = picture.animation(player, range, stage);
         return Ok(svg.into_bytes());
     }
 
-    let frames = Frames::new(picture, store, range, stage);
+    let frames = Frames::new(picture, player, range, stage);
     let seconds = (frames.count() as f64 * INTERVAL).floor();
     if seconds > MAX_GIF_SECONDS {
         return Err(format!(
@@ -354,7 +352,7 @@ fn moment(value: &str) -> Result<Time, String> {
 }
 
 fn moment_or_end(value: &str) -> Result<Moment, String> {
-    if value.eq_ignore_ascii_case(view::embed::OUTCOME) {
+    if value.eq_ignore_ascii_case(view_figure::embed::OUTCOME) {
         return Ok(Moment::End);
     }
     let time = scenario::moment(value);
@@ -379,8 +377,8 @@ fn panels(value: &str) -> Result<Panels, String> {
 }
 
 /// The plan of the stage, if that is asked for and can show the run.
-fn stage(args: &Arguments, store: &Store) -> Option<StageSize> {
-    if args.panels.contains(&Panel::Stage) { StageSize::of(&store.scenario()) } else { None }
+fn stage(args: &Arguments, player: &Player) -> Option<StageSize> {
+    if args.panels.contains(&Panel::Stage) { StageSize::of(&player.scenario()) } else { None }
 }
 
 fn theme(value: &str) -> Result<Theme, String> {
@@ -403,5 +401,6 @@ fn codes() -> String {
 }
 
 fn language(value: &str) -> Result<Language, String> {
-    view::words::of_codes([value]).ok_or(format!("expected one of {}, found {value}", codes()))
+    view_player::words::of_codes([value])
+        .ok_or(format!("expected one of {}, found {value}", codes()))
 }

@@ -7,8 +7,8 @@ use crate::shape::svg;
 use crate::stage::MessageStyle;
 use raft::{NodeId, Timer};
 use sim::{Delivery, Duration, MessageId, MessageKind, RoleKind, Server, Time, World};
-use view::drawing::{CROSSED_FROM, icons};
-use view::geometry::{Point, Round, path, point_on_link, translate};
+use view_player::drawing::{CROSSED_FROM, icons};
+use view_player::geometry::{Point, Round, path, point_on_link, translate};
 
 /// The messages and timers that have been recorded so far.
 #[derive(Debug)]

@@ -6,11 +6,10 @@ use crate::scenes::Scenes;
 use crate::svg_writer::SvgWriter;
 use crate::{Picture, document};
 use std::rc::Rc;
-use view::EmbedMoment;
-use view::drawing::ScreenSpeed;
-use view::panel::{Chrome, Header, Motion};
-use view::stage::StageSize;
-use view::store::Store;
+use view_player::drawing::ScreenSpeed;
+use view_player::panel::{Header, Motion};
+use view_player::stage::StageSize;
+use view_player::{EmbedMoment, Player};
 
 /// The time from one frame to the next, in seconds.
 pub(crate) const INTERVAL: f64 = 0.08;
@@ -29,12 +28,12 @@ impl Frame {
     /// Draws the moment that the scenes are at.
     pub(crate) fn of(scenes: &Scenes) -> Self {
         let run = scenes.run_view();
-        let motion = Motion::of(&scenes.store);
+        let motion = Motion::of(&scenes.player);
         let panels = scenes.draw(&run, Some(&motion));
         let caption = scenes.caption(&run).map(|(_, caption)| caption).unwrap_or_default();
 
         Self {
-            header: Chrome::of(&scenes.store).header,
+            header: Rc::new(Header::of(&scenes.player)),
             clock: motion.clock,
             heights: [panels.height(), scenes.draw_caption(&caption, 0.0).height()],
             panels: panels.into_text(),
@@ -52,7 +51,7 @@ impl Frame {
         let caption = scenes.draw_caption(&self.caption, panels_height).into_text();
         let drawing = format!("{}{caption}", self.panels);
 
-        let sheet = SvgWriter::new(Palette::of(scenes.picture.theme), scenes.store.language());
+        let sheet = SvgWriter::new(Palette::of(scenes.picture.theme), scenes.player.language);
         let size = (scenes.picture.width, (panels_height + caption_height + 10.0).ceil());
         document(&self.header, sheet, (&self.clock, description), &drawing, size)
     }
@@ -71,13 +70,13 @@ pub struct Frames {
 impl Frames {
     pub(crate) fn new(
         picture: &Picture,
-        store: &Store,
+        player: &Player,
         range: AnimationRange,
         stage: Option<StageSize>,
     ) -> Self {
-        let pace = Pace::of(store, range);
-        let mut scenes = Scenes::new(picture, store, range.until, stage, true);
-        scenes.speed = ScreenSpeed::at_rate(&scenes.store, pace.lowest_rate());
+        let pace = Pace::of(player, range);
+        let mut scenes = Scenes::new(picture, player, range.until, stage, true);
+        scenes.speed = ScreenSpeed::at_rate(&scenes.player, pace.lowest_rate());
         Self { scenes, pace, until: range.until, drawn: Vec::new(), heights: [0.0; 2] }
     }
 

@@ -3,8 +3,8 @@
 use crate::FONTS;
 use crate::bare::adaptive_colours;
 use crate::responsive::{FigureOptions, Layout, NARROW, WIDE, described_layouts};
-use view::choice::Theme;
-use view::store::Store;
+use view_figure::Figure;
+use view_player::choice::Theme;
 
 /// The layouts of one picture.
 #[derive(Clone, Debug)]
@@ -31,17 +31,18 @@ pub struct Image {
 impl FigureImages {
     /// Draws the moment that an embedded store shows.
     #[must_use]
-    pub fn of(store: &Store) -> Self {
+    pub fn of(figure: &Figure) -> Self {
+        let player = figure.player();
         let options = FigureOptions {
-            stage: store.stage_size(),
+            stage: player.stage.size,
             theme: Theme::System,
             href: None,
             height: None,
             animation: None,
         };
-        let (description, [wide, narrow]) = described_layouts(store, options);
+        let (description, [wide, narrow]) = described_layouts(figure, options);
 
-        let language = store.language().code();
+        let language = player.language.code();
         Self {
             description,
             wide: Image::new(&wide, WIDE as u32, language),

@@ -66,16 +66,14 @@ use stage::StageAt;
 use std::fmt;
 use std::rc::Rc;
 use svg_writer::SvgWriter;
-use view::RunView;
-use view::choice::{Panel, Tab, Theme};
-use view::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
-use view::geometry::{Point, Round, text_width};
-use view::msg::Msg;
-use view::panel::{Chrome, Header, Headline, LogTable, Motion, RecordExplanation};
-use view::stage::StageSize;
-use view::stage::measures::figure;
-use view::store::Store;
-use view::tools::{AlgorithmView, StoryView};
+use view_player::choice::{Panel, Tab, Theme};
+use view_player::drawing::{Font, ListingDrawing, ScreenSpeed, Shape};
+use view_player::geometry::{Point, Round, text_width};
+use view_player::panel::{Header, Headline, LogTable, Motion, RecordExplanation};
+use view_player::stage::StageSize;
+use view_player::stage::measures::figure;
+use view_player::tools::{AlgorithmView, StoryView};
+use view_player::{Player, PlayerMsg, RunView, Shared, WhyView};
 
 const FONTS: &str = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', sans-serif";
 
@@ -153,8 +151,8 @@ impl Picture {
     ///
     /// # Errors
     /// A panel that no picture has.
-    pub fn draw(&self, store: &Store) -> Result<String, UnsupportedPanel> {
-        self.draw_on(store, None)
+    pub fn draw(&self, player: &Player) -> Result<String, UnsupportedPanel> {
+        self.draw_on(player, None)
     }
 
     /// The same with a stage of this size in the place of the cluster, if one is given.
@@ -163,61 +161,64 @@ impl Picture {
     /// A panel that no picture has.
     pub fn draw_on(
         &self,
-        store: &Store,
+        player: &Player,
         stage: Option<StageSize>,
     ) -> Result<String, UnsupportedPanel> {
         self.check()?;
-        Ok(self.still(store, stage))
+        Ok(self.still(player, stage))
     }
 
     /// The same for panels that are known to be supported.
-    fn still(&self, store: &Store, stage: Option<StageSize>) -> String {
-        let (svg, header, run) = self.body(store, stage);
+    fn still(&self, player: &Player, stage: Option<StageSize>) -> String {
+        let (svg, header, run) = self.body(player, stage);
         let size = (self.width.clamp(Self::NARROWEST, Self::WIDEST), svg.height() + 10.0);
-        let texts = (&*Motion::of(store).clock, &*description(store, &run));
+        let texts = (&*Motion::of(player).clock, &*description(player, &run));
         let sheet = SvgWriter::new(svg.palette(), run.language);
         document(&header, sheet, texts, &svg.into_text(), size)
     }
 
     /// The panels and the pins, below the space for the title, with the header and the run that they show.
-    fn body(&self, store: &Store, stage: Option<StageSize>) -> (SvgWriter, Rc<Header>, RunView) {
+    fn body(&self, player: &Player, stage: Option<StageSize>) -> (SvgWriter, Rc<Header>, RunView) {
         let width = self.width.clamp(Self::NARROWEST, Self::WIDEST);
-        let mut store = store.for_picture();
+        let mut player = player.for_picture();
         // A new store explains a violation only after a message. This is also the first that the page sends.
-        store.dispatch(Msg::SetLogWidth(width as u32));
+        player.dispatch(PlayerMsg::SetLogWidth(width as u32));
         // The timeline of an embed already spans its run, as in the player.
-        if self.panels.contains(&Panel::Timeline) && Chrome::of(&store).embed.is_none() {
-            store.dispatch(Msg::Fit);
+        if self.panels.contains(&Panel::Timeline) && player.clip.is_none() {
+            player.dispatch(PlayerMsg::Fit);
         }
 
-        let table = LogTable::of_picture(&store, width - 2.0 * Self::MARGIN);
-        let mut run = self.run_view(&store, &table, ScreenSpeed::Paused);
-        if let Some(headline) = full_caption(&store) {
+        let table = LogTable::of_picture(&player, width - 2.0 * Self::MARGIN);
+        let mut run = self.run_view(&player, &table, ScreenSpeed::Paused);
+        if let Some(headline) = full_caption(&player) {
             let term = run.cluster.servers.iter().map(|it| it.term).max().unwrap_or_default();
-            run.why.records = Rc::new(vec![RecordExplanation {
-                record: store.timeline().record(),
+            let mut why = WhyView::clone(&run.why);
+            why.panel.records = Rc::new(vec![RecordExplanation {
+                record: player.timeline().record(),
                 time: String::new(),
                 term,
                 headline,
                 reasons: Vec::new(),
                 message_fields: String::new(),
             }]);
+            run.why = Shared::new(why);
         }
 
-        let header = Chrome::of(&store).header;
-        let scene = stage.map(|plan| StageAt::of(&store, plan));
-        let svg = self.panels(&header, &run, &Motion::of(&store), scene.as_ref());
+        let header = Rc::new(Header::of(&player));
+        let scene = stage.map(|plan| StageAt::of(&player, plan));
+        let svg = self.panels(&header, &run, &Motion::of(&player), scene.as_ref());
         (svg, header, run)
     }
 
     /// The panels at the store's moment, with the columns of this table.
-    fn run_view(&self, store: &Store, table: &LogTable, speed: ScreenSpeed) -> RunView {
+    fn run_view(&self, player: &Player, table: &LogTable, speed: ScreenSpeed) -> RunView {
         let has_why = self.has_why();
-        let algorithm = if has_why { AlgorithmView::of_picture(store) } else { None };
+        let algorithm = if has_why { AlgorithmView::of_picture(player) } else { None };
         let highlight = algorithm.as_ref().map(|view| view.highlight.clone()).unwrap_or_default();
 
-        let mut run = RunView::with_table(store, table.filled(store), speed, highlight);
-        run.algorithm = algorithm.map(Rc::new);
+        let mut run = RunView::with_table(player, table.filled(player), speed, &highlight);
+        run.why =
+            Shared::new(WhyView { algorithm: algorithm.map(Rc::new), ..WhyView::clone(&run.why) });
         run
     }
 
@@ -243,13 +244,13 @@ impl Picture {
                 Panel::Cluster | Panel::Stage => cluster::draw(&mut svg, run, motion, width),
                 Panel::Tab(Tab::Logs) => {
                     // The table shows the pinned variables for which it has columns.
-                    let count = run.logs.table.pinned_count().min(pinned.variables.len());
+                    let count = run.logs.panel.table.pinned_count().min(pinned.variables.len());
                     let variables: Vec<_> = pinned.variables.drain(..count).collect();
                     logs::draw(&mut svg, &run.logs_drawing(&variables), width);
                 }
                 Panel::Tab(Tab::Roles) => roles::draw(&mut svg, run, width),
                 Panel::Timeline => timeline::draw(&mut svg, run, motion.now, width),
-                Panel::Tab(_) | Panel::Algorithm | Panel::Tool(_) => match &run.algorithm {
+                Panel::Tab(_) | Panel::Algorithm | Panel::Tool(_) => match &run.why.algorithm {
                     Some(view) => listings(&mut svg, view, width),
                     None => write_caption(&mut svg, run, width),
                 },
@@ -277,39 +278,39 @@ impl Picture {
 }
 
 /// A copy of the store that has explained its violation, as a new one does only after a message.
-fn explained(store: &Store) -> Store {
-    let mut store = store.for_picture();
-    store.dispatch(Msg::HoverMessage(false));
-    store
+fn explained(player: &Player) -> Player {
+    let mut player = player.for_picture();
+    player.dispatch(PlayerMsg::HoverMessage(false));
+    player
 }
 
 /// The words of the player: so many of the last rows of its story, if it shows them, and the state of the cluster.
 /// None where it lists single records instead.
-fn caption(store: &Store, rows: usize) -> Option<String> {
-    if let Some(headline) = Headline::of_embed(store) {
+fn caption(player: &Player, rows: usize) -> Option<String> {
+    if let Some(headline) = Headline::of_embed(player) {
         return Some(headline.sentence);
     }
-    if store.playback().log().is_some() {
+    if player.playback.log().is_some() {
         return None;
     }
 
-    let past = StoryView::of(store)?.rows.into_iter().filter(|row| !row.is_later);
+    let past = StoryView::of(player)?.rows.into_iter().filter(|row| !row.is_later);
     let mut sentences: Vec<String> = past.take(rows).map(|row| row.sentence).collect();
     sentences.reverse();
-    sentences.push(Headline::of(store).sentence);
+    sentences.push(Headline::of(player).sentence);
     Some(scenario::typography::join(sentences))
 }
 
 /// The caption of a still, which has room for earlier lost writes and for the reason of the state. An embed shows
 /// neither, so its picture does not.
-fn full_caption(store: &Store) -> Option<String> {
-    let caption = caption(store, STORY_ROWS)?;
-    if Headline::of_embed(store).is_some() {
+fn full_caption(player: &Player) -> Option<String> {
+    let caption = caption(player, STORY_ROWS)?;
+    if Headline::of_embed(player).is_some() {
         return Some(caption);
     }
 
-    let mut sentences = StoryView::earlier_losses(store, STORY_ROWS);
-    sentences.extend([caption, Headline::of(store).detail]);
+    let mut sentences = StoryView::earlier_losses(player, STORY_ROWS);
+    sentences.extend([caption, Headline::of(player).detail]);
     Some(scenario::typography::join(sentences))
 }
 
@@ -365,7 +366,7 @@ fn document(
 }
 
 /// The description for readers who do not see the picture.
-fn description(store: &Store, run: &RunView) -> String {
+fn description(player: &Player, run: &RunView) -> String {
     let language = run.language;
     let servers = run.cluster.servers.iter().map(|server| {
         let role = run.cluster.state_name(server, language);
@@ -376,15 +377,15 @@ fn description(store: &Store, run: &RunView) -> String {
         lines.join(", ")
     });
 
-    let last_record = run.why.records.first().map(|why| why.headline.clone());
-    let algorithm = AlgorithmView::of_picture(store).map(|view| view.description());
-    let why = algorithm.or_else(|| full_caption(&explained(store))).or(last_record);
+    let last_record = run.why.panel.records.first().map(|why| why.headline.clone());
+    let algorithm = AlgorithmView::of_picture(player).map(|view| view.description());
+    let why = algorithm.or_else(|| full_caption(&explained(player))).or(last_record);
     why.into_iter().chain(servers.map(|text| format!("{text}."))).collect::<Vec<_>>().join(" ")
 }
 
 /// Writes the caption or the last event, in as many lines as it needs.
 fn write_caption(svg: &mut SvgWriter, run: &RunView, width: f64) {
-    let Some(why) = run.why.records.first() else { return };
+    let Some(why) = run.why.panel.records.first() else { return };
     paragraph(svg, &why.headline, svg.palette().term(why.term).line, width);
 }
 

@@ -1,10 +1,9 @@
 //! Opens a run at the moment that a picture shows.
 
-use view::choice::Theme;
-use view::msg::Msg;
-use view::panel::Chrome;
-use view::store::Store;
-use view::words::Language;
+use view_player::panel::NoticeView;
+use view_player::tools::ToolSet;
+use view_player::words::Language;
+use view_player::{Player, PlayerMsg};
 
 /// Opens a run as [`scenario::open`] reads it, paused at its moment, or at `at` if that is given.
 ///
@@ -14,7 +13,7 @@ pub fn open(
     run: impl AsRef<str>,
     at: Option<sim::Time>,
     language: Language,
-) -> Result<Store, String> {
+) -> Result<Player, String> {
     let opened = scenario::open_built_in(run.as_ref()).map_err(|error| error.text(language))?;
     show(opened, at, language)
 }
@@ -27,24 +26,23 @@ pub(crate) fn show(
     opened: scenario::OpenedRun,
     at: Option<sim::Time>,
     language: Language,
-) -> Result<Store, String> {
-    let mut store =
-        Store::from_opened("https://playground.invalid/", opened, language, Theme::Light);
+) -> Result<Player, String> {
+    let mut player = Player::from_opened(opened, language, ToolSet::all().toolbox);
     if let Some(at) = at {
-        store.dispatch(Msg::Seek(at));
+        player.dispatch(PlayerMsg::Seek(at));
     }
-    finish_seek(store)
+    finish_seek(player)
 }
 
 /// Lets a store reach its moment, and pauses it there. The error is the notice that the page would show.
-pub(super) fn finish_seek(mut store: Store) -> Result<Store, String> {
+pub(super) fn finish_seek(mut player: Player) -> Result<Player, String> {
     // Distant moments are reached piece by piece.
-    while store.is_seeking() {
-        store.dispatch(Msg::Tick(0.0));
+    while player.is_seeking() {
+        player.dispatch(PlayerMsg::Tick(0.0));
     }
-    if store.is_moving() {
-        store.dispatch(Msg::PlayOrPause);
+    if player.is_moving() {
+        player.dispatch(PlayerMsg::PlayOrPause);
     }
-    let notice = Chrome::of(&store).notice.filter(|notice| notice.is_error);
-    notice.map_or(Ok(store), |notice| Err(notice.text))
+    let notice = NoticeView::of(&player).filter(|notice| notice.is_error);
+    notice.map_or(Ok(player), |notice| Err(notice.text))
 }

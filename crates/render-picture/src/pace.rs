@@ -2,9 +2,8 @@
 
 use sim::{Duration, Time};
 use std::fmt;
-use view::EmbedMoment;
-use view::geometry::Round;
-use view::store::Store;
+use view_player::geometry::Round;
+use view_player::{EmbedMoment, Player};
 
 /// The time for which the last moment stays, in seconds.
 pub(crate) const HOLD: f64 = 3.0;
@@ -45,15 +44,15 @@ pub(crate) struct Pace {
 }
 
 impl Pace {
-    pub(crate) fn of(store: &Store, range: AnimationRange) -> Self {
+    pub(crate) fn of(player: &Player, range: AnimationRange) -> Self {
         let from = range.from;
         let until = range.until.time;
         match range.speed {
             Speed::Slowdown(factor) => {
-                Self::even(from, until, factor * store.slowdown_between(from, until))
+                Self::even(from, until, factor * player.slowdown_between(from, until))
             }
             Speed::Fit => {
-                let times = store.fitted_times(from, until, 1_000.0 * FIT_STEP);
+                let times = player.fitted_times(from, until, 1_000.0 * FIT_STEP);
                 let seconds = MAX_FITTED.min(FIT_STEP * (times.len() - 1) as f64);
                 Self { times, seconds }
             }

@@ -1,7 +1,7 @@
 //! The page's colours, as numbers: a picture has no style sheet around it.
 
 use raft::Term;
-use view::choice::Theme;
+use view_player::choice::Theme;
 
 /// The colours of a picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -131,7 +131,11 @@ impl Palette {
     /// The colours of a term: ten cycle, term 0 has its own.
     #[must_use]
     pub(crate) fn term(self, term: Term) -> Colours {
-        let place = if term.0 == 0 { 0 } else { (term.0 - 1) % view::shapes::TERM_COLOURS + 1 };
+        let place = if term.0 == 0 {
+            0
+        } else {
+            (term.0 - 1) % view_player::geometry::shapes::TERM_COLOURS + 1
+        };
         self.terms[place as usize]
     }
 }

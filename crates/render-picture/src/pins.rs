@@ -2,10 +2,10 @@
 
 use crate::Picture;
 use crate::svg_writer::{SvgWriter, lines};
-use view::drawing::Font;
-use view::geometry::Round;
-use view::panel::PinsPanel;
-use view::shapes::CLIENT;
+use view_player::drawing::Font;
+use view_player::geometry::Round;
+use view_player::geometry::shapes::CLIENT;
+use view_player::panel::PinsPanel;
 
 const ROW: f64 = 19.0;
 /// The width of the variables' names.

@@ -3,12 +3,12 @@
 use crate::palette::Palette;
 use crate::svg_writer::{SvgWriter, escaped, lines};
 use crate::{FONTS, Picture};
+use playback::messages::failover::Report;
 use scenario::typography::{colon, comma, join};
-use view::choice::Theme;
-use view::drawing::{Colour, Font, PlotDrawing, Shape};
-use view::geometry::{Anchor, Point, Round, Size};
-use view::tools::failover::Report;
-use view::words::Language;
+use view_player::choice::Theme;
+use view_player::drawing::{Colour, Font, PlotDrawing, Shape};
+use view_player::geometry::{Anchor, Point, Round, Size};
+use view_player::words::Language;
 
 const WIDTH: f64 = 640.0;
 const PLOT_HEIGHT: f64 = 230.0;

@@ -5,7 +5,7 @@ use crate::gif::{GIF_SCALE, GifWriter, Pixels, rgb};
 use resvg::tiny_skia::{Color, Pixmap, Transform};
 use resvg::usvg::fontdb::{Database, Family, ID, Query};
 use resvg::usvg::{FontResolver, FontdbResolver, Group, Node, Options, Resolvers, Tree};
-use view::words::Language;
+use view_player::words::Language;
 
 /// The fonts, in order of preference.
 const SANS: [&str; 6] =

@@ -6,13 +6,12 @@ use crate::responsive::{
 };
 use crate::svg_writer::{SvgWriter, lines};
 use crate::{Picture, cluster, description, logs};
-use view::RunView;
-use view::drawing::{Font, ScreenSpeed};
-use view::geometry::{Point, Rect, Round, Size};
-use view::panel::{LogTable, Motion};
-use view::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
-use view::store::Store;
-use view::tools::Highlight;
+use view_figure::puzzle::{FigureLayout, MoveButton, PuzzleView, Session};
+use view_player::drawing::{Font, ScreenSpeed};
+use view_player::geometry::{Point, Rect, Round, Size};
+use view_player::panel::{LogTable, Motion};
+use view_player::tools::Highlight;
+use view_player::{Player, RunView};
 
 const MARGIN: f64 = Picture::MARGIN;
 const MOVE_ROW: f64 = FigureLayout::MOVE_ROW as f64;
@@ -30,28 +29,38 @@ const RING_SHARE: f64 = 7.0 / 15.0;
 /// Draws the position at which a puzzle opens.
 #[must_use]
 pub fn responsive_puzzle(session: &Session, options: FigureOptions) -> String {
-    let store = session.store();
+    let player = session.player();
     let view = PuzzleView::of(session);
     let palette = Palette::of(DRAWN_THEME);
 
-    let layouts = [WIDE, NARROW].map(|width| layout(store, &view, palette, width));
-    let description = format!("{} {}", view.heading, description(store, &view.run));
-    framed(store, &description, layouts, options)
+    let layouts = [WIDE, NARROW].map(|width| layout(player, &view, palette, width));
+    let run = RunView::with_table(
+        player,
+        LogTable::of(player),
+        ScreenSpeed::Paused,
+        &Highlight::default(),
+    );
+    let description = format!("{} {}", view.heading, description(player, &run));
+    framed(player, &description, layouts, options)
 }
 
-fn layout(store: &Store, view: &PuzzleView, palette: Palette, width: f64) -> Layout {
+fn layout(player: &Player, view: &PuzzleView, palette: Palette, width: f64) -> Layout {
     let is_narrow = width == NARROW;
     let measures = FigureLayout::of(view, is_narrow);
     let ring_height = f64::from(measures.ring_height);
     let moves_height = f64::from(measures.moves_height);
-    let mut svg = SvgWriter::new(palette, view.run.language);
+    let mut svg = SvgWriter::new(palette, view.language);
     draw_texts(&mut svg, view, width);
 
     // The logs are drawn first, because the ring gets the height that is left. Long texts make the picture
     // taller than its player.
-    let table = LogTable::of_picture(store, width - 2.0 * MARGIN);
-    let run =
-        RunView::with_table(store, table.filled(store), ScreenSpeed::Paused, Highlight::default());
+    let table = LogTable::of_picture(player, width - 2.0 * MARGIN);
+    let run = RunView::with_table(
+        player,
+        table.filled(player),
+        ScreenSpeed::Paused,
+        &Highlight::default(),
+    );
     let pinned = run.pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
     let mut log_pen = SvgWriter::new(palette, run.language);
     logs::draw(&mut log_pen, &run.logs_drawing(pinned), width);
@@ -64,7 +73,7 @@ fn layout(store: &Store, view: &PuzzleView, palette: Palette, width: f64) -> Lay
         Size { width: width * RING_SHARE, height: ring_height.max(space).max(moves_height) }
     };
     let ring_top = svg.height();
-    cluster::draw_within(&mut svg, &run, &Motion::of(store), ring);
+    cluster::draw_within(&mut svg, &run, &Motion::of(player), ring);
     svg.raw(&format!(
         "<g transform=\"translate(0 {})\">{}</g>",
         svg.height().px(),
@@ -97,7 +106,7 @@ fn draw_texts(svg: &mut SvgWriter, view: &PuzzleView, width: f64) {
     let palette = svg.palette();
     let without_rule = view.without_rule.as_deref().unwrap_or_default();
     let texts = [
-        (view.chrome.header.title.as_str(), 13.0, 400, palette.muted),
+        (view.header.title.as_str(), 13.0, 400, palette.muted),
         (view.heading.as_str(), 17.0, 700, palette.ink),
         (without_rule, 13.0, 400, palette.ink),
     ];

@@ -10,15 +10,15 @@ use crate::palette::{Palette, dark_rules};
 use crate::svg_writer::{SvgWriter, escaped, lines};
 use crate::{FONTS, Picture, description, paragraph};
 use std::rc::Rc;
-use view::RunView;
-use view::choice::{Panel, Tab, Theme};
-use view::drawing::{Font, ScreenSpeed};
-use view::geometry::Round;
-use view::panel::{Chrome, Header, LessonPanel, LogTable, Motion};
-use view::stage::StageSize;
-use view::stage::measures::figure;
-use view::store::Store;
-use view::tools::Highlight;
+use view_figure::{EmbedView, Figure};
+use view_player::choice::{Panel, Tab, Theme};
+use view_player::drawing::{Font, ScreenSpeed};
+use view_player::geometry::Round;
+use view_player::panel::{Header, LessonPanel, LogTable, Motion};
+use view_player::stage::StageSize;
+use view_player::stage::measures::figure;
+use view_player::tools::Highlight;
+use view_player::{AtEnd, Player, RunView};
 
 /// The class of the picture.
 pub const FIGURE_CLASS: &str = "raft-figure";
@@ -70,54 +70,56 @@ pub struct FigureOptions<'a> {
     /// A fixed height, at which the screen cuts the drawing off like the player.
     pub height: Option<u32>,
     /// The run outside an embed, and the part of it that the picture plays.
-    pub animation: Option<(&'a Store, AnimationRange)>,
+    pub animation: Option<(&'a Player, AnimationRange)>,
 }
 
 /// Draws the moment that an embedded store shows.
 #[must_use]
-pub fn responsive_svg(store: &Store, options: FigureOptions) -> String {
-    let (description, layouts) = described_layouts(store, options);
-    framed(store, &description, layouts, options)
+pub fn responsive_svg(figure: &Figure, options: FigureOptions) -> String {
+    let (description, layouts) = described_layouts(figure, options);
+    framed(figure.player(), &description, layouts, options)
 }
 
 /// The moment that an embedded store shows: in words, and in the wide and the narrow layout.
-pub(crate) fn described_layouts(store: &Store, options: FigureOptions) -> (String, [Layout; 2]) {
-    let chrome = Chrome::of(store);
-    let table = LogTable::of_picture(store, WIDE);
-    let run = RunView::with_table(store, table, ScreenSpeed::Paused, Highlight::default());
+pub(crate) fn described_layouts(figure: &Figure, options: FigureOptions) -> (String, [Layout; 2]) {
+    let player = figure.player();
+    let embed = EmbedView::of(figure.frame(), player);
+    let table = LogTable::of_picture(player, WIDE);
+    let run = RunView::with_table(player, table, ScreenSpeed::Paused, &Highlight::default());
 
-    let wide = layout(store, &chrome, options, WIDE);
-    let narrow = layout(store, &chrome, options, NARROW);
-    (description(store, &run), [wide, narrow])
+    let wide = layout(player, &embed, options, WIDE);
+    let narrow = layout(player, &embed, options, NARROW);
+    (description(player, &run), [wide, narrow])
 }
 
 /// The height of an embedded store's player, in the taller of its layouts.
-pub(crate) fn player_height(store: &Store) -> u32 {
-    let chrome = Chrome::of(store);
-    let stage = store.stage_size();
+pub(crate) fn player_height(figure: &Figure) -> u32 {
+    let player = figure.player();
+    let embed = EmbedView::of(figure.frame(), player);
+    let stage = player.stage.size;
     let options =
         FigureOptions { stage, theme: DRAWN_THEME, href: None, height: None, animation: None };
-    layout(store, &chrome, options, WIDE).height.max(layout(store, &chrome, options, NARROW).height)
+    layout(player, &embed, options, WIDE).height.max(layout(player, &embed, options, NARROW).height)
 }
 
 /// The SVG around a wide and a narrow layout, with the styles that choose between them.
 pub(crate) fn framed(
-    store: &Store,
+    player: &Player,
     description: &str,
     layouts: [Layout; 2],
     options: FigureOptions,
 ) -> String {
     let FigureOptions { theme, href, height, animation, .. } = options;
     let [wide, narrow] = layouts;
-    let chrome = Chrome::of(store);
     let palette = Palette::of(DRAWN_THEME);
     let wide_height = height.unwrap_or(wide.height);
     let narrow_height = height.unwrap_or(narrow.height);
 
-    let title = escaped(&format!("{}, {}", chrome.header.figure_title(), Motion::of(store).clock));
+    let title =
+        escaped(&format!("{}, {}", Header::of(player).figure_title(), Motion::of(player).clock));
     let description = escaped(description);
     // A task has one border around its picture and its buttons.
-    let border = if store.attempt().is_some() { palette.panel } else { palette.line };
+    let border = if player.span().at_end == AtEnd::Wait { palette.panel } else { palette.line };
     let drawing = format!(
         "<rect width=\"100%\" height=\"100%\" rx=\"8\" fill=\"{}\" stroke=\"{}\" stroke-width=\"2\"/>\
          <g class=\"raft-wide\">{}</g><g class=\"raft-narrow\" display=\"none\">{}</g>",
@@ -170,7 +172,7 @@ pub(crate) fn framed(
          .{FIGURE_CLASS} a{{display:block;height:100%;outline-offset:-2px}}\
          @container raft (max-width:{BREAKPOINT}px){{svg.{size}{{height:{narrow_height}px!important}}\
          .raft-wide{{display:none}}.raft-narrow{{display:inline}}}}{style}</style>{content}</svg>",
-        chrome.language.code(),
+        player.language.code(),
     )
 }
 
@@ -203,9 +205,9 @@ struct Body {
     header: Rc<Header>,
 }
 
-fn body(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) -> Body {
+fn body(player: &Player, embed: &EmbedView, options: FigureOptions, width: f64) -> Body {
     let FigureOptions { stage, animation, .. } = options;
-    let panels = chrome.embed.as_ref().map_or(&[][..], |it| &it.panels);
+    let panels = &embed.panels;
     let picture = Picture { panels: drawable(panels, stage.is_some()), theme: DRAWN_THEME, width };
     if let Some((run, passage)) = animation {
         let has_story = panels.contains(&Panel::Tab(Tab::Why));
@@ -213,21 +215,21 @@ fn body(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) -> B
         return Body { drawing: it.drawing, height: it.height, when: it.when, header: it.header };
     }
 
-    let (mut svg, header, run) = picture.body(store, stage);
+    let (mut svg, header, run) = picture.body(player, stage);
     let palette = svg.palette();
-    if let Some(violation) = &run.why.violation {
+    if let Some(violation) = &run.why.panel.violation {
         let text = format!("✗ {}: {}", violation.title, violation.text);
         paragraph(&mut svg, &text, palette.danger, width);
     }
     let has_note = panels.contains(&Panel::Tab(Tab::Lesson));
     if has_note
-        && let Some(lesson) = LessonPanel::of(store)
+        && let Some(lesson) = LessonPanel::of(player)
         && !lesson.note.is_empty()
     {
         paragraph(&mut svg, &lesson.note, palette.accent, width);
     }
 
-    let when = Motion::of(store).clock;
+    let when = Motion::of(player).clock;
     Body { height: svg.height(), drawing: svg.into_text(), when, header }
 }
 
@@ -240,17 +242,18 @@ pub(crate) struct Layout {
     button_top: Option<u32>,
 }
 
-fn layout(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) -> Layout {
-    let body = body(store, chrome, options, width);
+fn layout(player: &Player, embed: &EmbedView, options: FigureOptions, width: f64) -> Layout {
+    let body = body(player, embed, options, width);
     let palette = Palette::of(DRAWN_THEME);
     let has_stage = options.stage.is_some();
-    let mut svg = SvgWriter::new(palette, chrome.language);
-    if store.attempt().is_some() {
+    let mut svg = SvgWriter::new(palette, player.language);
+    if embed.has_task {
         let spare = if has_stage { TASK_MARGIN } else { FOOTER };
         return task_layout(svg, &body, width, spare);
     }
 
-    let title = lines(chrome.header.figure_title(), width - 2.0 * Picture::MARGIN, 15.0);
+    let header = Header::of(player);
+    let title = lines(header.figure_title(), width - 2.0 * Picture::MARGIN, 15.0);
     for line in &title {
         let y = (svg.height() + 25.0).px();
         let style = format!("font-size=\"14\" font-weight=\"700\" fill=\"{}\"", palette.ink);
@@ -258,7 +261,7 @@ fn layout(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) ->
         svg.down(TITLE_LINE);
     }
 
-    let mut spare = spare_height(store, chrome, has_stage, width == NARROW);
+    let mut spare = spare_height(player, embed, has_stage, width == NARROW);
     if options.animation.is_some() && !has_stage && width == NARROW {
         // An animation already has room for its longest caption.
         spare -= CAPTION_LINE;
@@ -269,7 +272,7 @@ fn layout(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) ->
     // The Play button and the time stand where the player will have its controls.
     let mut row_top = height - FOOTER;
     let mut button_top = None;
-    if !has_stage && has_controls_first(chrome) {
+    if !has_stage && has_controls_first(embed) {
         row_top = top + Picture::TITLE;
         button_top = Some(row_top as u32 + 4);
         top += if width == NARROW { NARROW_CONTROLS } else { WIDE_CONTROLS };
@@ -281,8 +284,7 @@ fn layout(store: &Store, chrome: &Chrome, options: FigureOptions, width: f64) ->
 }
 
 /// True if the player has its controls above the first panel, whose height changes with each event.
-fn has_controls_first(chrome: &Chrome) -> bool {
-    let Some(embed) = chrome.embed.as_ref() else { return false };
+fn has_controls_first(embed: &EmbedView) -> bool {
     embed.has_controls && embed.panels.first() == Some(&Panel::Tab(Tab::Why))
 }
 
@@ -330,14 +332,13 @@ pub(crate) fn centred(writer: SvgWriter, width: f64, height: f64) -> Layout {
 
 /// The pixels by which the player is taller than this layout, as measured in Chromium and rounded up. Panels that a
 /// picture lacks are not counted: their height depends on the run.
-fn spare_height(store: &Store, chrome: &Chrome, has_stage: bool, is_narrow: bool) -> f64 {
-    let Some(embed) = chrome.embed.as_ref() else { return 0.0 };
+fn spare_height(player: &Player, embed: &EmbedView, has_stage: bool, is_narrow: bool) -> f64 {
     let has = |panel| embed.panels.contains(&panel);
     let has_ring = has(Panel::Cluster) && !has_stage;
     let has_buttons = has_ring && !embed.is_readonly;
     let has_note = has(Panel::Tab(Tab::Lesson));
-    let has_question = LessonPanel::of(store).is_some_and(|it| it.question.is_some());
-    let server_count = store.playback().observed().servers.len();
+    let has_question = LessonPanel::of(player).is_some_and(|it| it.question.is_some());
+    let server_count = player.playback.observed().servers.len();
     // For a wide and for a narrow player.
     let parts = [
         (true, [-44.0, -10.0]),

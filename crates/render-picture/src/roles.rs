@@ -2,9 +2,9 @@
 
 use crate::Picture;
 use crate::svg_writer::SvgWriter;
-use view::RunView;
-use view::drawing::{Colour, Font, RolesDrawing, Shape};
-use view::geometry::{Anchor, Point, Round, Size};
+use view_player::RunView;
+use view_player::drawing::{Colour, Font, RolesDrawing, Shape};
+use view_player::geometry::{Anchor, Point, Round, Size};
 
 /// The height of the diagram, as in an embedded playground.
 const HEIGHT: f64 = 200.0;

@@ -5,14 +5,12 @@ use crate::stage::StageAt;
 use crate::svg_writer::{SvgWriter, lines};
 use crate::{Picture, caption};
 use sim::Time;
-use view::choice::{Panel, Tab};
-use view::drawing::ScreenSpeed;
-use view::geometry::Round;
-use view::msg::Msg;
-use view::panel::{Chrome, LessonPanel, LogTable, Motion};
-use view::stage::StageSize;
-use view::store::Store;
-use view::{EmbedMoment, FigureMsg, RunView};
+use view_player::choice::{Panel, Tab};
+use view_player::drawing::ScreenSpeed;
+use view_player::geometry::Round;
+use view_player::panel::{Header, LessonPanel, LogTable, Motion};
+use view_player::stage::StageSize;
+use view_player::{EmbedMoment, Player, PlayerMsg, RunView};
 
 /// The panels that move. Those whose height is always the same come first.
 const ORDER: [Panel; 4] =
@@ -23,7 +21,7 @@ const CAPTION_LINE: f64 = 18.0;
 pub(crate) struct Scenes {
     /// The panels, without the caption.
     pub(crate) picture: Picture,
-    pub(crate) store: Store,
+    pub(crate) player: Player,
     pub(crate) stage: Option<StageSize>,
     /// The speed at which the moment passes.
     pub(crate) speed: ScreenSpeed,
@@ -38,7 +36,7 @@ impl Scenes {
     /// the cluster.
     pub(crate) fn new(
         picture: &Picture,
-        store: &Store,
+        player: &Player,
         until: EmbedMoment,
         stage: Option<StageSize>,
         has_story: bool,
@@ -48,33 +46,33 @@ impl Scenes {
         let panels: Vec<Panel> = ORDER.into_iter().filter(is_chosen).collect();
         let width = picture.width.clamp(Picture::NARROWEST, Picture::WIDEST);
 
-        let mut store = store.for_picture();
-        store.dispatch(Msg::Figure(FigureMsg::Seek(until)));
-        if panels.contains(&Panel::Timeline) && Chrome::of(&store).embed.is_none() {
-            store.dispatch(Msg::Fit);
+        let mut player = player.for_picture();
+        player.dispatch(PlayerMsg::SeekAtOnce(until));
+        if panels.contains(&Panel::Timeline) && player.clip.is_none() {
+            player.dispatch(PlayerMsg::Fit);
         }
 
         Self {
-            table: LogTable::of_picture(&store, width - 2.0 * Picture::MARGIN),
+            table: LogTable::of_picture(&player, width - 2.0 * Picture::MARGIN),
             story_rows: if picture.has_why() { Some(usize::from(has_story)) } else { None },
             picture: Picture { panels, theme: picture.theme, width },
-            store,
+            player,
             stage,
             speed: ScreenSpeed::Paused,
         }
     }
 
     pub(crate) fn seek(&mut self, moment: EmbedMoment) {
-        self.store.dispatch(Msg::Figure(FigureMsg::Seek(moment)));
+        self.player.dispatch(PlayerMsg::SeekAtOnce(moment));
     }
 
     pub(crate) fn run_view(&self) -> RunView {
-        self.picture.run_view(&self.store, &self.table, self.speed)
+        self.picture.run_view(&self.player, &self.table, self.speed)
     }
 
     /// Draws the panels. Without a motion they lack the messages and the timers, which an SVG animates by themselves.
     pub(crate) fn draw(&self, run: &RunView, motion: Option<&Motion>) -> SvgWriter {
-        let mut stage = self.stage.map(|plan| StageAt::of(&self.store, plan));
+        let mut stage = self.stage.map(|plan| StageAt::of(&self.player, plan));
         if let Some(StageAt { scene, .. }) = stage.as_mut()
             && motion.is_none()
         {
@@ -84,8 +82,8 @@ impl Scenes {
             }
         }
 
-        let at_rest = Motion { now: self.store.timeline().now(), ..Motion::default() };
-        let header = Chrome::of(&self.store).header;
+        let at_rest = Motion { now: self.player.timeline().now(), ..Motion::default() };
+        let header = Header::of(&self.player);
         self.picture.panels(&header, run, motion.unwrap_or(&at_rest), stage.as_ref())
     }
 
@@ -96,40 +94,40 @@ impl Scenes {
             return Some(note);
         }
 
-        let last_event = || run.why.records.first().map(|why| why.headline.clone());
-        let text = caption(&self.store, rows).or_else(last_event)?;
-        Some((self.store.timeline().now(), text))
+        let last_event = || run.why.panel.records.first().map(|why| why.headline.clone());
+        let text = caption(&self.player, rows).or_else(last_event)?;
+        Some((self.player.timeline().now(), text))
     }
 
     /// The note of this moment, with its time. An embed has that of its lesson panel. Otherwise a note holds until the
     /// next action; from there to the next note, the events tell what happens.
     fn note(&self) -> Option<(Time, String)> {
-        let store = &self.store;
-        let now = store.timeline().now();
-        if let Some(embed) = Chrome::of(store).embed {
-            let has_lesson = embed.panels.contains(&Panel::Tab(Tab::Lesson));
-            let lesson = if has_lesson { LessonPanel::of(store) } else { None };
+        let player = &self.player;
+        let now = player.timeline().now();
+        if player.clip.is_some() {
+            let has_lesson = player.surroundings().has_lesson;
+            let lesson = if has_lesson { LessonPanel::of(player) } else { None };
             return lesson.filter(|it| !it.note.is_empty()).map(|it| (now, it.note));
         }
 
-        let playback = store.playback();
+        let playback = &player.playback;
         if playback.lesson_is_left() {
             return None;
         }
 
         let notes = &playback.lesson()?.scenario.notes;
         let note = notes.iter().rfind(|note| note.moment.at <= now)?;
-        let actions = &store.timeline().branch().script().actions;
+        let actions = &player.timeline().branch().script().actions;
         if actions.iter().any(|timed| note.moment.at < timed.at && timed.at <= now) {
             return None;
         }
-        Some((note.moment.at, note.text.read(store.language()).to_owned()))
+        Some((note.moment.at, note.text.read(player.language).to_owned()))
     }
 
     /// Writes a caption below panels of this height. The writer's height is that of the caption.
     pub(crate) fn draw_caption(&self, caption: &str, top: f64) -> SvgWriter {
         let palette = Palette::of(self.picture.theme);
-        let mut svg = SvgWriter::new(palette, self.store.language());
+        let mut svg = SvgWriter::new(palette, self.player.language);
         svg.part("caption");
 
         for line in lines(caption, self.picture.width - 2.0 * Picture::MARGIN, 13.0) {

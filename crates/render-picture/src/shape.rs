@@ -2,8 +2,8 @@
 
 use crate::palette::Palette;
 use crate::svg_writer::{SvgWriter, escaped};
-use view::drawing::{Colour, Shape, ShapeKind};
-use view::geometry::{Point, Round, Size, translate};
+use view_player::drawing::{Colour, Shape, ShapeKind};
+use view_player::geometry::{Point, Round, Size, translate};
 
 pub(crate) const CODE_FONTS: &str = "ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace";
 

@@ -3,9 +3,9 @@
 use crate::palette::Palette;
 use scenario::typography::breakable;
 use std::fmt::Write as _;
-use view::drawing::Font;
-use view::geometry::text_width;
-use view::words::Language;
+use view_player::drawing::Font;
+use view_player::geometry::text_width;
+use view_player::words::Language;
 
 /// Writes SVG from top to bottom.
 pub(crate) struct SvgWriter {

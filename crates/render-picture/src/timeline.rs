@@ -3,9 +3,9 @@
 use crate::Picture;
 use crate::svg_writer::SvgWriter;
 use sim::Time;
-use view::RunView;
-use view::drawing::TimelineDrawing;
-use view::geometry::{Point, Size, Tracks};
+use view_player::RunView;
+use view_player::drawing::TimelineDrawing;
+use view_player::geometry::{Point, Size, Tracks};
 
 /// From one band to the next.
 const BAND: f64 = 14.0;

@@ -4,12 +4,11 @@ use crate::Outcome;
 use render_embed::percent_encode;
 use scenario::{Language, Scenario, lessons};
 use sim::{MessageKind, Time};
-use view::Page;
-use view::choice::Theme;
-use view::msg::Msg;
-use view::panel::{LessonPanel, PinsPanel};
-use view::stage::{Flight, Lane, Scene};
-use view::store::Store;
+use view_figure::Figure;
+use view_player::panel::{LessonPanel, PinsPanel};
+use view_player::stage::{Flight, Lane, Scene, StagePanel};
+use view_player::tools::ToolSet;
+use view_player::{Player, PlayerMsg};
 
 /// A built-in lesson, or a teacher's own.
 #[derive(Debug)]
@@ -85,24 +84,25 @@ impl Lesson {
             ));
         }
 
-        let mut store = open(&format!("{};step.{number}", self.address), language);
-        let page = Page::of(&mut store, false);
-        let view = &page.lesson.ok_or(format!("step {number} cannot be opened"))?;
-        let goal = store.playback().lesson().and_then(|lesson| lesson.goal());
-        let (scene, modifications) = match page.stage {
+        let player = open(&format!("{};step.{number}", self.address), language);
+        let view = &LessonPanel::of(&player).ok_or(format!("step {number} cannot be opened"))?;
+        let goal = player.playback.lesson().and_then(|lesson| lesson.goal());
+        let stage =
+            if player.fits_stage() { StagePanel::of_lesson(&player, view, None) } else { None };
+        let (scene, modifications) = match stage {
             Some(stage) => (Some(still(stage.narration.scene)), stage.modifications),
             None => Default::default(),
         };
 
         Ok(Step {
-            time: store.timeline().now(),
-            events: events(&store),
+            time: player.timeline().now(),
+            events: events(&player),
             note: view.note.clone(),
-            question: Question::of(view, &store),
+            question: Question::of(view, &player),
             goal: goal
                 .map(|it| [&it.text, &it.explanation].map(|text| text.read(language).to_owned())),
             scene,
-            pinned: page.run.pinned.as_deref().cloned(),
+            pinned: PinsPanel::of(&player),
             modifications,
         })
     }
@@ -112,31 +112,42 @@ fn address(scenario: &Scenario) -> String {
     format!("scenario/{}", percent_encode(&scenario::print(scenario)))
 }
 
-fn events(store: &Store) -> Vec<Time> {
-    let branch = store.timeline().branch();
+fn events(player: &Player) -> Vec<Time> {
+    let branch = player.timeline().branch();
     let actions = branch.script().actions.iter().map(|action| action.at);
     let changes = branch.history().changes().iter().map(|change| change.time);
-    actions.chain(changes).filter(|time| *time <= store.timeline().now()).collect()
+    actions.chain(changes).filter(|time| *time <= player.timeline().now()).collect()
 }
 
 /// The playground at an address, once it has reached its moment.
-pub(crate) fn open(fragment: &str, language: Language) -> Store {
-    let mut store = Store::open("", fragment, language, Theme::Light);
-    finish_seek(&mut store);
-    store
+pub(crate) fn open(fragment: &str, language: Language) -> Player {
+    let mut player = Player::open(fragment, language, ToolSet::all().toolbox);
+    finish_seek(&mut player);
+    player
 }
 
 /// Finishes a seek, which the store does piece by piece.
-pub(crate) fn finish_seek(store: &mut Store) {
-    while store.is_seeking() || store.playback().pair().is_some_and(|pair| pair.is_behind) {
-        store.dispatch(Msg::Tick(0.0));
+pub(crate) fn finish_seek(player: &mut Player) {
+    while is_on_its_way(player) {
+        player.dispatch(PlayerMsg::Tick(0.0));
     }
 }
 
+/// The same for a figure.
+pub(crate) fn finish_figure_seek(figure: &mut Figure) {
+    while is_on_its_way(figure.player()) {
+        figure.dispatch(PlayerMsg::Tick(0.0));
+    }
+}
+
+fn is_on_its_way(player: &Player) -> bool {
+    player.is_seeking() || player.playback.pair().is_some_and(|pair| pair.is_behind)
+}
+
 impl Question {
-    fn of(view: &LessonPanel, store: &Store) -> Option<Self> {
+    fn of(view: &LessonPanel, player: &Player) -> Option<Self> {
         let shown = view.question.as_ref()?;
-        let written = store.playback().open_question()?;
+        let written = player.playback.open_question()?;
         let answers = shown.answers.iter().zip(&written.answers);
         let answers = answers.map(|(shown, written)| (shown.label.clone(), written.is_right));
         Some(Self { text: shown.text.clone(), answers: answers.collect() })

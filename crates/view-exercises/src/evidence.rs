@@ -90,7 +90,7 @@ fn faults(
 }
 
 fn rule_heading(rule: Rule, language: Language) -> String {
-    let section = view::sources::cited(rule.section(), language);
+    let section = view_player::sources::cited(rule.section(), language);
     format!("{} {} ({section})", text!(language, "exercise.rule"), rule.id())
 }
 

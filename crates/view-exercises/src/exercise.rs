@@ -70,7 +70,7 @@ impl Exercise {
     /// The fragment of its address.
     #[must_use]
     pub fn address(&self) -> String {
-        format!("{}/{}", view::user_code::ADDRESS, self.name)
+        format!("{}/{}", view_player::user_code::ADDRESS, self.name)
     }
 
     /// The exercise after this one.

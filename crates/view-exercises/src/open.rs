@@ -9,7 +9,7 @@ use crate::trial::printed;
 use scenario::link::LinkError;
 use scenario::{OpenError, OpenedRun, RunSource, link};
 use sim::Time;
-use view::stage::StageSize;
+use view_player::stage::StageSize;
 
 /// The name of the exercise and the link in `own/NAME/LINK`. Either may be empty.
 fn name_and_link(fragment: &str) -> (&str, &str) {

@@ -9,7 +9,7 @@ use crate::report::{Outcome, Report};
 use crate::share::diff;
 use playback::Playback;
 use scenario::link::{LinkError, ShareLink};
-use view::user_code::UserCode;
+use view_player::user_code::UserCode;
 
 /// An open exercise.
 #[derive(Debug)]

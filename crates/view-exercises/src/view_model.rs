@@ -11,9 +11,10 @@ use crate::texts::row;
 use raft::{NodeId, Term};
 use scenario::{Language, Line, key, text};
 use sim::{MessageId, MessageKind};
-use view::panel::MovingMessage;
-use view::stage::{ButtonKind, Flight, RingKind, Scene, StageSize};
-use view::words::parts;
+use view::first_screen::ButtonKind;
+use view_player::panel::MovingMessage;
+use view_player::stage::{Flight, RingKind, Scene, StageSize};
+use view_player::words::parts;
 
 /// An exercise at one moment.
 #[derive(Clone, Debug, PartialEq)]

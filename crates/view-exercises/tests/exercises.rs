@@ -3,9 +3,9 @@
 
 use scenario::Language;
 use std::collections::BTreeSet;
-use view::choice::{MenuTarget, Theme};
+use view_player::choice::{MenuTarget, Theme};
 
-use view::store::Store;
+use view::Lab;
 use view_exercises::{
     EXERCISES, Effect, ExerciseState, MarkKind, Msg, SavedExercise, ViewModel, WorkerMsg,
 };
@@ -97,13 +97,13 @@ impl Page {
         link
     }
 
-    fn lab(&mut self) -> Store {
+    fn lab(&mut self) -> Lab {
         let lab = self
             .requests
             .drain(..)
             .find_map(|it| if let Effect::OpenLab(run) = it { Some(run) } else { None });
         let (playback, foreign) = *lab.unwrap();
-        Store::showing_user_code(
+        Lab::showing_user_code(
             "https://a.example/",
             playback,
             foreign,
@@ -251,15 +251,20 @@ fn the_lab_shows_the_same_run_links_to_it_and_offers_no_action_that_the_code_lac
     page.tell(Msg::OpenLab);
     let mut lab = page.lab();
     let again = Page::open(&lab.visit().fragment, None).lab();
-    assert_eq!(again.timeline().world().digest(), lab.timeline().world().digest());
-    let kept = again.playback().with_branches_of(&lab.visit()).unwrap();
-    assert_eq!(kept.timeline().world().digest(), lab.timeline().world().digest());
+    assert_eq!(
+        again.player().timeline().world().digest(),
+        lab.player().timeline().world().digest()
+    );
+    let kept = again.player().playback.with_branches_of(&lab.visit()).unwrap();
+    assert_eq!(kept.timeline().world().digest(), lab.player().timeline().world().digest());
     assert!(playback::Playback::from_visit(&lab.visit()).is_none(), "never with our algorithm");
     // The quote marks a sentence that is shown: the page also holds the language with all its texts.
-    assert!(!format!("{:?}", view::Page::of_one_run(&lab)).contains("\"Nothing changed"));
+    assert!(!format!("{:?}", view::Page::of(&lab, false)).contains("\"Nothing changed"));
     assert_eq!(lab.scenario().program, EXERCISES[1].template);
-    lab.dispatch(view::msg::Msg::OpenMenu(MenuTarget::Server(raft::NodeId::new(1).unwrap())));
-    let menu = format!("{:?}", view::Page::of_one_run(&lab).run.card.menu);
+    lab.dispatch(view_player::PlayerMsg::OpenMenu(MenuTarget::Server(
+        raft::NodeId::new(1).unwrap(),
+    )));
+    let menu = format!("{:?}", view::Page::of(&lab, false).run.as_ref().unwrap().card.menu);
     assert!(
         menu.contains("Crash") && !menu.contains("Remove") && !menu.contains("Compact"),
         "{menu}"

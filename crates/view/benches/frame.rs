@@ -8,48 +8,48 @@ use scenario::Language;
 use sim::{ServerAction, Time};
 use std::hint::black_box;
 use std::time::Instant;
-use view::Page;
-use view::choice::Theme;
 use view::msg::Msg;
-use view::store::Store;
-use view::tools::AlgorithmView;
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::choice::Theme;
+use view_player::tools::AlgorithmView;
 
 const ROUNDS: usize = 200;
 
 /// A run of so many records, with a crash or a restart and a request now and then.
-fn played(records: u64) -> Store {
-    let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
-    store.dispatch(Msg::SetSpeed(40));
+fn played(records: u64) -> Lab {
+    let mut lab = Lab::open("https://example.org/", "", Language::ENGLISH, Theme::System);
+    lab.dispatch(PlayerMsg::SetSpeed(40));
 
     // Each action encodes all earlier ones for the link, so a longer run gets longer pauses, not more actions.
     let ticks_per_step = 8 * records.div_ceil(30_000);
     let mut step = 0_u64;
-    while store.timeline().record() < records {
-        if !store.is_moving() {
-            store.dispatch(Msg::PlayOrPause);
+    while lab.player().timeline().record() < records {
+        if !lab.player().is_moving() {
+            lab.dispatch(PlayerMsg::PlayOrPause);
         }
         for _ in 0..ticks_per_step {
-            store.dispatch(Msg::Tick(16.0));
+            lab.dispatch(PlayerMsg::Tick(16.0));
         }
         let server = NodeId::new((step / 2 % 5 + 1) as u8).expect("S1 to S5");
-        store.dispatch(Msg::Act(match step % 2 {
+        lab.dispatch(PlayerMsg::Act(match step % 2 {
             0 => ServerAction::Crash(server).into(),
             _ => ServerAction::Restart(server).into(),
         }));
-        store.dispatch(Msg::TypeRequest(format!("put x {step}")));
-        store.dispatch(Msg::SendRequest);
+        lab.dispatch(PlayerMsg::TypeRequest(format!("put x {step}")));
+        lab.dispatch(PlayerMsg::SendRequest);
         step += 1;
     }
-    store
+    lab
 }
 
 /// The median of a frame, in microseconds, after `msg` each time.
-fn median(store: &mut Store, msg: impl Fn(usize) -> Msg) -> f64 {
+fn median(lab: &mut Lab, msg: impl Fn(usize) -> Msg) -> f64 {
     let mut times: Vec<f64> = (0..ROUNDS)
         .map(|round| {
             let start = Instant::now();
-            store.dispatch(msg(round));
-            black_box(Page::of(store, false));
+            lab.dispatch(msg(round));
+            black_box(Page::of(lab, false));
             start.elapsed().as_secs_f64() * 1e6
         })
         .collect();
@@ -58,16 +58,16 @@ fn median(store: &mut Store, msg: impl Fn(usize) -> Msg) -> f64 {
 }
 
 /// The median and the slowest view model of the algorithm among the run's last events, in microseconds.
-fn algorithm(store: &mut Store) -> (f64, f64) {
-    store.dispatch(Msg::ToEnd);
-    let last = store.timeline().record();
+fn algorithm(lab: &mut Lab) -> (f64, f64) {
+    lab.dispatch(PlayerMsg::ToEnd);
+    let last = lab.player().timeline().record();
     let stride = (last / ROUNDS as u64).min(41);
 
     let mut times = Vec::new();
     for round in 0..ROUNDS as u64 {
-        store.dispatch(Msg::SeekRecord(last - round * stride));
+        lab.dispatch(PlayerMsg::SeekRecord(last - round * stride));
         let start = Instant::now();
-        black_box(AlgorithmView::of_picture(store));
+        black_box(AlgorithmView::of_picture(lab.player()));
         times.push(start.elapsed().as_secs_f64() * 1e6);
     }
     times.sort_by(f64::total_cmp);
@@ -80,18 +80,19 @@ fn main() {
         "records    playing   rewound      pans     zooms     whole algorithm   slowest   (µs a frame, median)"
     );
     for records in [1_000, 30_000, 1_000_000] {
-        let mut store = played(records);
-        store.dispatch(Msg::SetSpeed(20));
-        let playing = median(&mut store, |_| Msg::Tick(16.0));
-        assert!(store.is_moving(), "the run plays on from its end");
+        let mut lab = played(records);
+        lab.dispatch(PlayerMsg::SetSpeed(20));
+        let playing = median(&mut lab, |_| Msg::Player(PlayerMsg::Tick(16.0)));
+        assert!(lab.player().is_moving(), "the run plays on from its end");
 
-        store.dispatch(Msg::Seek(Time::ms(500)));
-        let rewound = median(&mut store, |_| Msg::DismissNotice);
-        let pans = median(&mut store, |round| Msg::Pan(0.1 * turn(round)));
-        let zooms = median(&mut store, |round| Msg::Zoom(1.5_f64.powf(turn(round))));
-        store.dispatch(Msg::Fit);
-        let whole = median(&mut store, |_| Msg::DismissNotice);
-        let (listing, slowest) = algorithm(&mut store);
+        lab.dispatch(PlayerMsg::Seek(Time::ms(500)));
+        let rewound = median(&mut lab, |_| Msg::Player(PlayerMsg::DismissNotice));
+        let pans = median(&mut lab, |round| Msg::Player(PlayerMsg::Pan(0.1 * turn(round))));
+        let zooms =
+            median(&mut lab, |round| Msg::Player(PlayerMsg::Zoom(1.5_f64.powf(turn(round)))));
+        lab.dispatch(PlayerMsg::Fit);
+        let whole = median(&mut lab, |_| Msg::Player(PlayerMsg::DismissNotice));
+        let (listing, slowest) = algorithm(&mut lab);
         println!(
             "{records:>9} {playing:>9.0} {rewound:>9.0} {pans:>9.0} {zooms:>9.0} {whole:>9.0} {listing:>9.0} {slowest:>9.0}"
         );

@@ -1,29 +1,29 @@
 //! Everything that the lab shows at one moment, as one value.
 
-use crate::panel::chrome::Chrome;
-use crate::panel::headline::Headline;
-use crate::panel::lesson::LessonPanel;
-use crate::panel::pending::PendingPanel;
-use crate::run::RunView;
-use crate::stage::narration::Sources;
-use crate::stage::panel::StagePanel;
-use crate::state::store::Store;
+use crate::chrome::Chrome;
+use crate::state::lab::Lab;
 use crate::tools::dialog::Dialog;
 use crate::tools::drawer::DrawerPanel;
 use crate::tools::list::ToolSet;
 use crate::tools::table::view::EditorView;
-use crate::tools::views::Viewers;
+use crate::tools::views::{Viewers, Views};
 use std::rc::Rc;
+use view_player::panel::{
+    ClusterPanel, Headline, LessonPanel, LogControls, PendingPanel, PinsPanel, RunNames,
+};
+use view_player::stage::{Screen, StagePanel};
+use view_player::tools::{CardPanel, CardPlace, Highlight};
+use view_player::{LogsView, Player, RunView, Shared, WhyView};
 
-/// The view model of the lab. A value belongs to the panel that draws it.
+/// The view model of the lab. A value belongs to the panel that draws it, and what is not on screen is none.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page {
-    /// The header, the notice, and the frame of an embed.
+    /// The header and the notice.
     pub chrome: Chrome,
-    /// The panels of the run on which the user acts.
-    pub run: RunView,
+    /// The panels of the run on which the user acts, unless the stage or the log editor has their place.
+    pub run: Option<RunView>,
     /// The panels of the second run of a comparison, if the window has room for both.
-    pub compared: Option<RunView>,
+    pub compared: Option<ComparedRun>,
     /// The sentence about the cluster; none for an imported log, and during a question of a lesson.
     pub headline: Option<Rc<Headline>>,
     /// The events to choose from, in manual mode.
@@ -40,76 +40,127 @@ pub struct Page {
     pub editor: Option<Rc<EditorView>>,
     /// The text for screen readers: the last record, in one sentence.
     pub announcement: String,
+    /// True if its panels are those of a walkthrough's player.
+    is_walkthrough: bool,
+}
+
+/// The panels of the second run of a comparison.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ComparedRun {
+    /// The names of both runs, as this one sees them.
+    pub pair: Option<Rc<RunNames>>,
+    /// The ring of servers.
+    pub cluster: Shared<ClusterPanel>,
+    /// The selection.
+    pub card: Shared<CardPanel>,
+    /// The log table.
+    pub logs: Shared<LogsView>,
+    /// The pinned values.
+    pub pinned: Option<Rc<PinsPanel>>,
+    /// The explanation.
+    pub why: Shared<WhyView>,
 }
 
 impl Page {
-    /// Computes the page. `is_wide` is true if the window has room for two runs side by side.
-    ///
-    /// The store is borrowed mutably only to look at the other run; it does not change.
+    /// Computes the page with all tools. `is_wide` is true if the window has room for two runs side by side.
     #[must_use]
-    pub fn of(store: &mut Store, is_wide: bool) -> Self {
-        Self::with_viewers(store, &ToolSet::all().viewers, is_wide)
+    pub fn of(lab: &Lab, is_wide: bool) -> Self {
+        Self::next(lab, &ToolSet::all().viewers, is_wide, None)
     }
 
-    /// Computes the page with only these tools.
+    /// Computes the page with these tools. Panels that have not changed since the `earlier` page of this lab are
+    /// shared with it.
     #[must_use]
-    pub fn with_viewers(store: &mut Store, viewers: &Viewers, is_wide: bool) -> Self {
-        if let Some(walkthrough) = &mut store.walkthrough {
-            return Self::with_viewers(walkthrough, viewers, false);
+    pub fn next(lab: &Lab, viewers: &Viewers, is_wide: bool, earlier: Option<&Self>) -> Self {
+        let player = lab.on_screen();
+        let is_walkthrough = lab.walkthrough.is_some();
+        let tools = if is_walkthrough { Views::default() } else { viewers.views(lab) };
+        let chrome = Chrome::of(lab);
+        let lesson = lesson(lab);
+
+        let mut page = Self {
+            stage: if chrome.screen == Screen::Lab { None } else { stage(lab, lesson.as_ref()) },
+            chrome,
+            run: None,
+            compared: None,
+            headline: None,
+            pending: None,
+            lesson: lesson.map(Rc::new),
+            drawer: DrawerPanel::of(lab, tools.drawer).map(Rc::new),
+            dialog: tools.dialog.map(Rc::new),
+            editor: tools.editor,
+            announcement: String::new(),
+            is_walkthrough,
+        };
+        if page.stage.is_some() || page.editor.is_some() {
+            return page;
         }
 
-        let mut page = Self::of_store(store, viewers);
+        // The versions of one player say nothing about another.
+        let earlier = earlier.filter(|earlier| !earlier.is_walkthrough && !is_walkthrough);
+        page.add_panels(player, viewers, earlier.and_then(|page| page.run.as_ref()));
 
         // The drawer and a lesson share the place of the second run.
         if is_wide && (page.lesson.is_none() || page.drawer.is_none()) {
-            page.compared = store.with_other_run(|other| RunView::of_compared(other, viewers));
+            let earlier = earlier.and_then(|page| page.compared.as_ref());
+            page.compared =
+                player.compared().map(|other| ComparedRun::of(&other, viewers, earlier));
         }
         page
     }
 
-    /// Computes the page of this store itself, without a second run or a walkthrough.
-    #[must_use]
-    pub fn of_one_run(store: &Store) -> Self {
-        Self::of_store(store, &ToolSet::all().viewers)
-    }
-
-    fn of_store(store: &Store, viewers: &Viewers) -> Self {
-        let mut tools = viewers.views(store);
-        let chrome = Chrome::of(store);
-        let lesson = LessonPanel::of(store).map(Rc::new);
-        let is_embedded = chrome.embed.is_some();
-
+    fn add_panels(&mut self, player: &Player, viewers: &Viewers, earlier: Option<&RunView>) {
         // The sentence could answer an open question.
-        let is_asking = lesson.is_some() && store.playback.open_question().is_some();
-        let has_headline = store.playback.log().is_none() && (!is_asking || is_embedded);
-        let headline = if has_headline { Some(Rc::new(Headline::of(store))) } else { None };
-        let run = RunView::of_page(store, &mut tools, headline.as_deref());
+        let is_asking = self.lesson.is_some() && player.playback.open_question().is_some();
+        if player.playback.log().is_none() && !is_asking {
+            self.headline = Some(Rc::new(Headline::of(player)));
+        }
+        let run = RunView::of(player, &viewers.player, self.headline.as_deref(), earlier);
 
-        let mut pending = None;
-        if store.playback.is_manual() {
-            let has_preview = run.algorithm.as_ref().is_some_and(|it| it.is_preview);
-            pending = Some(Rc::new(PendingPanel::of(store, has_preview)));
+        if player.playback.is_manual() {
+            let has_preview = run.why.algorithm.as_ref().is_some_and(|it| it.is_preview);
+            self.pending = Some(Rc::new(PendingPanel::of(player, has_preview)));
         }
 
         // A playing run has more events than a screen reader can say.
-        let announcement = match run.why.records.first() {
-            Some(newest) if !store.is_moving() => newest.headline.clone(),
-            Some(_) | None => String::new(),
-        };
+        if let Some(newest) = run.why.panel.records.first()
+            && !player.is_moving()
+        {
+            self.announcement.clone_from(&newest.headline);
+        }
+        self.run = Some(run);
+    }
+}
 
-        let sources = Sources { is_embedded, lesson: lesson.as_deref(), client: &run.client };
+impl ComparedRun {
+    fn of(player: &Player, viewers: &Viewers, earlier: Option<&Self>) -> Self {
+        let viewers = &viewers.player;
         Self {
-            stage: StagePanel::of(store, sources),
-            drawer: DrawerPanel::of(store, tools.drawer).map(Rc::new),
-            dialog: tools.dialog.map(Rc::new),
-            editor: tools.editor,
-            chrome,
-            run,
-            compared: None,
-            headline,
-            pending,
-            lesson,
-            announcement,
+            pair: RunNames::of(&player.playback, player.language).map(Rc::new),
+            cluster: player.cluster(earlier.map(|run| &run.cluster)),
+            card: player.card(viewers, CardPlace::Dock, earlier.map(|run| &run.card)),
+            logs: player.logs(
+                &Highlight::default(),
+                LogControls::default(),
+                earlier.map(|run| &run.logs),
+            ),
+            pinned: PinsPanel::of(player).map(Rc::new),
+            why: player.why(viewers, |_| {}, earlier.map(|run| &run.why)),
         }
     }
+}
+
+fn lesson(lab: &Lab) -> Option<LessonPanel> {
+    let player = lab.on_screen();
+    let panel = LessonPanel::of(player)?.with_ways_out(player);
+    Some(LessonPanel { is_presented: lab.stage.presents_lab && lab.walkthrough.is_none(), ..panel })
+}
+
+fn stage(lab: &Lab, lesson: Option<&LessonPanel>) -> Option<StagePanel> {
+    let Some(walkthrough) = &lab.walkthrough else {
+        return StagePanel::of_lesson(&lab.player, lesson?, lab.stage.word);
+    };
+
+    let stage = StagePanel::of_lesson(&walkthrough.player, lesson?, walkthrough.word)?;
+    Some(StagePanel { walkthrough: Some(walkthrough.is_playing()), ..stage })
 }

@@ -5,9 +5,9 @@ use crate::ports;
 use crate::scene::scene;
 use scenario::text;
 use scenario::typography::needs_space;
-use view::stage::StageClick;
-use view::words::Language;
 use view_exercises::{Choice, Dots, Evidence, Exercise, ExerciseState, Msg, ViewModel};
+use view_player::stage::StageClick;
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use scenario::text;
 use serde::Serialize;
-use view::words::Language;
 use view_exercises::{CellView, ExerciseState, Mark, MarkKind};
+use view_player::words::Language;
 
 #[derive(Serialize)]
 pub(super) struct Contents<'a> {

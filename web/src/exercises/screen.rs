@@ -10,11 +10,12 @@ use crate::{ports, site};
 use gloo_timers::callback::Timeout;
 use playback::Playback;
 use scenario::{Line, key, text};
-use view::choice::Theme;
-use view::user_code::UserCode;
-use view::words::Language;
-use view::{Route, Section};
+use view::Route;
 use view_exercises::{Effect, ExerciseState, Msg, ViewModel};
+use view_player::Section;
+use view_player::choice::Theme;
+use view_player::user_code::UserCode;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The time after the last key at which the code is read, in milliseconds.

@@ -3,12 +3,12 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::sign_button;
 use crate::site;
-use crate::tools::tool::{DialogContext, Slot, Tools};
+use crate::tools::lab_tool::{DialogContext, LabSlot, LabTools};
 use scenario::text;
 use std::rc::Rc;
 use view::msg::Msg;
 use view::tools::Dialog;
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -16,9 +16,9 @@ use yew::prelude::*;
 pub(crate) struct Props {
     pub(crate) panel: Option<Rc<Dialog>>,
     pub(crate) context: DialogContext,
-    pub(crate) tools: Tools,
+    pub(crate) tools: LabTools,
     pub(crate) language: Language,
-    pub(crate) dispatch: Dispatch,
+    pub(crate) dispatch: Dispatch<Msg>,
 }
 
 /// The one dialog element. It stays in the document, so that closing it gives the focus back to
@@ -60,7 +60,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
     let is_course = matches!(dialog, Some(Dialog::Lessons(_)));
     let is_menu = matches!(dialog, Some(Dialog::Menu));
     let has_fields =
-        matches!(dialog, Some(Dialog::Share(_) | Dialog::CopyFallback(_) | Dialog::Branches));
+        matches!(dialog, Some(Dialog::Share(_) | Dialog::CopyFallback(_) | Dialog::Branches(_)));
     let dialog_class = classes!(
         "dialog",
         is_course.then_some("is-course"),
@@ -81,7 +81,7 @@ pub(crate) fn DialogHost(props: &Props) -> Html {
                         if matches!(open, Dialog::Share(_)) { { site::help_link("playground.html#share-a-run", language) } }
                         { sign_button("plain icon", text!(language, "close"), "×", Msg::CloseDialog, dispatch) }
                     </header>
-                    { props.tools.view(Slot::Dialog(open, &props.context), language, dispatch) }
+                    { props.tools.view(LabSlot::Dialog(open, &props.context), language, dispatch) }
                 </div>
             }
         </dialog>
@@ -94,7 +94,7 @@ fn heading(dialog: &Dialog, language: Language) -> &'static str {
         Dialog::Share(_) => text!(language, "share"),
         Dialog::CopyFallback(_) => text!(language, "copy"),
         Dialog::Help(_) => text!(language, "help-title"),
-        Dialog::Branches => text!(language, "branches"),
+        Dialog::Branches(_) => text!(language, "branches"),
         Dialog::Menu => text!(language, "menu"),
     }
 }

@@ -11,16 +11,17 @@ use crate::preferences::{colours, languages};
 use crate::{ports, site};
 use scenario::text;
 use std::rc::Rc;
-use view::Section;
-use view::choice::{DialogKind, Theme, Tool};
+use view::DialogKind;
 use view::msg::Msg;
-use view::words::Language;
+use view_player::choice::{Theme, Tool};
+use view_player::words::Language;
+use view_player::{PlayerMsg, Section};
 use yew::prelude::*;
 
 /// The name, the links of the website and the title; then the tools, Share and the menu.
 #[derive(PartialEq)]
 pub(crate) struct Header {
-    pub(crate) header: Rc<view::panel::Header>,
+    pub(crate) header: Rc<view_player::panel::Header>,
     pub(crate) language: Language,
     pub(crate) tool: Option<Tool>,
     /// True if the log of another cluster is shown.
@@ -38,7 +39,7 @@ pub(crate) struct Header {
     /// True if Watch what happened is here, and not below the headline.
     pub(crate) offers_walkthrough: bool,
     pub(crate) back_to_code: Callback<MouseEvent>,
-    pub(crate) dispatch: Dispatch,
+    pub(crate) dispatch: Dispatch<Msg>,
 }
 
 impl Drawing for Header {
@@ -54,7 +55,7 @@ impl Drawing for Header {
             dispatch,
             ..
         } = self;
-        let offered = if *has_user_code { view::user_code::TOOLS } else { Tool::IN_BAR };
+        let offered = if *has_user_code { view_player::user_code::TOOLS } else { Tool::IN_BAR };
         let send = |msg: Msg| on_click(dispatch, msg);
         let can_redo = self.undo.as_ref().is_some_and(|undo| undo.can_redo);
         let opens_log = *tool == Some(Tool::Import);
@@ -136,7 +137,7 @@ impl Header {
     fn site_links(&self) -> Html {
         let language = self.language;
         let links = Section::MAIN.map(|section| match section {
-            Section::Learn => learn_link("learn", language, &self.dispatch),
+            Section::Learn => learn_link("learn", language, &self.dispatch.player()),
             Section::Lab => html! { <span aria-current="true">{ section.label(language) }</span> },
             Section::Import => {
                 let onclick = self.dispatch.reform(|event: MouseEvent| {
@@ -183,10 +184,10 @@ fn items(badge: &str) -> impl Iterator<Item = Html> {
 }
 
 /// The choice of language and colours.
-pub(super) fn preferences(language: Language, theme: Theme, dispatch: &Dispatch) -> Html {
+pub(super) fn preferences(language: Language, theme: Theme, dispatch: &Dispatch<Msg>) -> Html {
     html! {
         <>
-            { languages(language, text!(language, "language"), &dispatch.reform(Msg::SetLanguage)) }
+            { languages(language, text!(language, "language"), &dispatch.reform(PlayerMsg::SetLanguage)) }
             { colours(theme, text!(language, "colours"), &dispatch.reform(Msg::SetTheme)) }
         </>
     }

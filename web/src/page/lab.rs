@@ -2,29 +2,27 @@
 
 use super::app::App;
 use super::header::Header;
-use super::notice::notice;
 use super::tabs;
 use crate::panel::drawing::drawn;
 use crate::panel::headline;
 use crate::panel::note::note_form;
 use crate::panel::undo::Undo;
+use crate::player::notice::notice;
 use crate::ports;
-use crate::tools::tool::Slot;
+use crate::tools::lab_tool::LabSlot;
 use scenario::text;
 use std::rc::Rc;
-use view::Page;
-use view::choice::{Panel, Tab, Tool};
+use view_player::RunView;
+use view_player::choice::{Tab, Tool};
 use yew::prelude::*;
 
 impl App {
     pub(super) fn lab(&self) -> Html {
-        let Page { chrome, run, .. } = &self.page;
+        let chrome = &self.page.chrome;
         let language = chrome.language;
         let dispatch = || self.dispatch.clone();
         // A change of language rebuilds the page, because a browser that translates replaces text nodes.
         let key = |place: u8| format!("{} {place}", language.code());
-        // With two runs, why something happened stands where the roles were.
-        let has_pair = run.pair.is_some();
         // The scenario editor has its column to itself, so a lesson with questions takes the place of the roles.
         let moves_lesson = self.is_writing() && !self.has_only_notes();
         // A phone's headline has room for only one button, which is the repair.
@@ -36,7 +34,7 @@ impl App {
             header: Rc::clone(&chrome.header),
             language,
             tool: self.page.drawer.as_ref().map(|drawer| drawer.tool),
-            is_log: run.is_log,
+            is_log: chrome.is_log,
             is_editing: self.page.editor.is_some(),
             is_violated: self.page.chrome.is_violated,
             has_user_code: self.page.chrome.has_user_code,
@@ -47,41 +45,45 @@ impl App {
             dispatch: dispatch(),
         };
         if let Some(view) = &self.page.editor {
-            let editor = self.tools.view(Slot::Editor(view), language, &self.dispatch);
+            let editor = self.lab_tools.view(LabSlot::Editor(view), language, &self.dispatch);
             return html! {
                 <>
                     { drawn(key(0), header) }
                     { editor }
-                    { notice(key(3), chrome.notice.as_ref(), language, &self.dispatch) }
+                    { notice(key(3), chrome.notice.as_ref(), language, &self.dispatch.player()) }
                     { self.dialog() }
                 </>
             };
         }
+        let Some(run) = &self.page.run else { return Html::default() };
+        let panels = self.panels(&run.pair, &run.pinned);
+        // With two runs, why something happened stands where the roles were.
+        let has_pair = run.pair.is_some();
         html! {
             <>
                 { drawn(key(0), header) }
-                <main key={key(1)} class={self.panels_class()}>
-                    { self.panel(Panel::Cluster) }
-                    { self.recoveries() }
+                <main key={key(1)} class={self.panels_class(run)}>
+                    { self.cluster(&panels, &run.cluster, &run.card, &run.logs) }
+                    { panels.recoveries(&run.card) }
                     { tabs::tabs(&self.page, self.why_replacement(), &self.dispatch) }
                     <div class="column story">
-                        { self.panel(Panel::Tab(Tab::Logs)) }
-                        { self.panel(Panel::Tab(Tab::Roles)) }
-                        if moves_lesson { { self.panel(Panel::Tab(Tab::Lesson)) } }
-                        if has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
+                        { self.tab(run, Tab::Logs) }
+                        { self.tab(run, Tab::Roles) }
+                        if moves_lesson { { self.tab(run, Tab::Lesson) } }
+                        if has_pair { { self.tab(run, Tab::Why) } }
                     </div>
                     { self.other_panels() }
                     <div class="column talk">
                         { headline::panel(self.page.headline.clone(), is_watch_below_headline, language, dispatch()) }
-                        if !moves_lesson { { self.panel(Panel::Tab(Tab::Lesson)) } }
-                        { self.pending() }
-                        if !has_pair { { self.panel(Panel::Tab(Tab::Why)) } }
+                        if !moves_lesson { { self.tab(run, Tab::Lesson) } }
+                        { self.pending(run) }
+                        if !has_pair { { self.tab(run, Tab::Why) } }
                         { self.drawer() }
-                        { self.panel(Panel::Tab(Tab::Client)) }
+                        { self.tab(run, Tab::Client) }
                     </div>
                 </main>
-                { self.panel(Panel::Timeline) }
-                { notice(key(3), chrome.notice.as_ref(), language, &self.dispatch) }
+                { self.timeline(run) }
+                { notice(key(3), chrome.notice.as_ref(), language, &self.dispatch.player()) }
                 if let Some(text) = &self.page.chrome.note { { note_form(text, language, &self.dispatch) } }
                 { self.dialog() }
                 <p key={key(5)} class="unseen" role="status" aria-live="polite">
@@ -93,7 +95,7 @@ impl App {
 
     /// True unless the header has Undo: the log editor has no Play, and a narrow window covers it or scrolls it away.
     pub(super) fn is_undo_beside_play(&self) -> bool {
-        self.page.chrome.embed.is_none() && self.page.editor.is_none() && !ports::is_one_column()
+        self.page.editor.is_none() && !ports::is_one_column()
     }
 
     /// True if the scenario editor is open.
@@ -110,9 +112,9 @@ impl App {
     }
 
     /// The classes that select the grid of the panels.
-    fn panels_class(&self) -> Classes {
+    fn panels_class(&self, run: &RunView) -> Classes {
         let page = &self.page;
-        let Page { chrome, run, .. } = page;
+        let chrome = &page.chrome;
         let is_writing = self.is_writing();
         let servers = run.cluster.servers.len();
         let has_wide_drawer = page.drawer.as_ref().is_some_and(|it| it.is_wide);
@@ -129,7 +131,7 @@ impl App {
             run.card.has_cluster_menu().then_some("has-cluster-menu"),
             (servers > 5).then_some("has-long-table"),
             (servers > 9).then_some("has-many-servers"),
-            run.why.violation.is_some().then_some("has-violation"),
+            run.why.panel.violation.is_some().then_some("has-violation"),
             run.cluster.group_picker.is_some().then_some("is-choosing"),
             page.headline.is_some().then_some("has-headline"),
             run.pair.is_some().then_some("is-comparing"),
@@ -141,8 +143,8 @@ impl App {
             is_turned.then_some("is-turned"),
             is_writing.then_some("is-writing"),
             page.pending.is_some().then_some("is-manual"),
-            page.run.algorithm.is_some().then_some("with-algorithm"),
-            run.logs.has_initial_logs.then_some("has-table"),
+            run.why.algorithm.is_some().then_some("with-algorithm"),
+            run.logs.panel.has_initial_logs.then_some("has-table"),
             page.lesson.as_ref().is_some_and(|lesson| lesson.is_presented).then_some("is-enlarged"),
         )
     }

@@ -1,10 +1,8 @@
 //! The run beside the shown one, on a screen that has room for both.
 
 use super::app::App;
-use super::motion::{Animator, Scene};
+use crate::player::motion::{Animator, Scene};
 use crate::ports;
-use view::geometry::{OverviewLayout, Scale};
-use view::panel::Motion;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -18,9 +16,9 @@ impl App {
         html! {
             <div class="column other" data-name={OTHER}>
                 if let Some(other) = &self.page.compared {
-                    { self.cluster(other) }
-                    { self.logs(other) }
-                    { self.violation_or_why(other) }
+                    { self.cluster(&self.panels(&other.pair, &other.pinned), &other.cluster, &other.card, &other.logs) }
+                    { self.logs(&self.panels(&other.pair, &other.pinned), &other.logs) }
+                    { self.panels(&other.pair, &other.pinned).violation_or_why(&other.why, "") }
                 }
             </div>
         }
@@ -39,17 +37,9 @@ impl App {
         let (Some(second), Some(other)) = (&mut self.compared_animator, &self.page.compared) else {
             return;
         };
-        let Some(motion) = self.store.with_other_run(Motion::of) else { return };
-        let timeline = &other.timeline;
-        second.show(&Scene {
-            motion: &motion,
-            ring: &other.cluster.layout(self.sizes.stage),
-            scale: Scale::of(timeline.from, timeline.to, self.sizes.tracks.width),
-            scrubber: None,
-            lanes: OverviewLayout::of(1, timeline.overview.to, self.sizes.overview),
-            selected: None,
-            is_playing: timeline.is_playing,
-            language: other.language,
-        });
+        let Some(player) = self.lab.player().compared() else { return };
+
+        let scene = Scene::of(&player, Some(&other.cluster), &self.surface.sizes);
+        second.show(&Scene { selected: None, ..scene });
     }
 }

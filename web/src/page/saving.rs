@@ -5,7 +5,6 @@
 
 use super::app::App;
 use super::events::AppMsg;
-use super::waiting::EntryWrite;
 use crate::ports::{self, Listener};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
@@ -13,15 +12,31 @@ use yew::prelude::*;
 /// The delay before a refused update of the address is repeated, in milliseconds.
 const ADDRESS_RETRY_MS: u32 = 1_000;
 
+/// The saving that waits for the paint.
+#[derive(Default)]
+pub(super) struct Unsaved {
+    /// True if the effect of a message is not among the saved runs yet.
+    pub(super) has_change: bool,
+    /// The write to the browser's history that this message has asked for.
+    pub(super) entry: Option<EntryWrite>,
+}
+
+/// A write to the browser's history.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum EntryWrite {
+    Replace,
+    Push,
+}
+
 impl App {
     /// Saves the effect of the last message, unless that is done. True if the header's offer of the last run has
     /// changed.
     pub(super) fn save_change(&mut self, ctx: &Context<Self>) -> bool {
         let offered_last_run = self.stored.offers_last_run;
-        if core::mem::take(&mut self.deferred.is_unsaved) {
+        if core::mem::take(&mut self.unsaved.has_change) {
             self.save_work();
         }
-        if let Some(write) = self.deferred.entry.take() {
+        if let Some(write) = self.unsaved.entry.take() {
             self.write_entry(ctx, write);
         }
         self.stored.offers_last_run != offered_last_run
@@ -29,11 +44,11 @@ impl App {
 
     /// Saves the present moment, and puts it into the address. True if the header has changed.
     pub(super) fn update_address(&mut self, ctx: &Context<Self>) -> bool {
-        if self.is_embedded {
+        if self.is_framed {
             return false;
         }
-        self.deferred.is_unsaved = true;
-        self.deferred.entry.get_or_insert(EntryWrite::Replace);
+        self.unsaved.has_change = true;
+        self.unsaved.entry.get_or_insert(EntryWrite::Replace);
         self.save_change(ctx)
     }
 
@@ -44,17 +59,17 @@ impl App {
         Listener::new(ports::window().into(), "pagehide", move |_: Event| {
             let Some(app) = link.get_component() else { return };
             let unhandled = app.inbox.changes();
-            if app.is_embedded || !app.deferred.is_unsaved && unhandled.is_empty() {
+            if app.is_framed || !app.unsaved.has_change && unhandled.is_empty() {
                 return;
             }
 
-            let mut store = app.store.clone();
+            let mut lab = app.lab.clone();
             for msg in unhandled {
-                store.dispatch(msg);
+                lab.dispatch(msg);
             }
-            app.stored.save_last(&store);
+            app.stored.save_last(&lab);
             if !app.is_leaving {
-                ports::replace_visit(&store.visit());
+                ports::replace_visit(&lab.visit());
             }
         })
     }
@@ -68,9 +83,9 @@ impl App {
 
     /// Stores the run, and the lessons if that has failed before. The page shows what remains unsaved.
     fn save_work(&mut self) {
-        self.stored.save_run(&mut self.store);
+        self.stored.save_run(&mut self.lab);
         if !ports::is_saved(ports::Work::Lessons) {
-            self.stored.save_course_progress(&mut self.store);
+            self.stored.save_course_progress(&mut self.lab);
         }
         if let Some(msg) = self.stored.unsaved_change() {
             self.dispatch.emit(msg);
@@ -84,12 +99,12 @@ impl App {
             return;
         }
 
-        let visit = self.store.visit();
+        let visit = self.lab.visit();
         let is_written = match write {
             EntryWrite::Replace => ports::replace_visit(&visit),
             EntryWrite::Push => {
                 // The entry that is left keeps the state before the change, for Back.
-                let previous = self.store.take_previous_visit();
+                let previous = self.lab.take_previous_visit();
                 let is_kept = previous.is_none_or(|previous| ports::replace_visit(&previous));
                 ports::push_visit(&visit) && is_kept
             }

@@ -2,24 +2,25 @@
 
 use super::app::App;
 use super::header::preferences;
-use super::notice::notice;
-use super::stage_parts::{clients, faults, runs, violation, with_servers};
 use crate::panel::button::{button, on_click};
 use crate::panel::glossary::{DefinitionKeys, definition, with_glossary};
 use crate::panel::lesson::question::{conditions, verdict};
 use crate::panel::lesson::{NOTE, exercise_link, next_link, result, steps};
 use crate::panel::pins::pinned;
+use crate::player::notice::notice;
+use crate::player::stage_parts::{clients, faults, runs, violation, with_servers};
 use crate::scene::{RESTART, glyph, scene};
 use crate::site;
 use scenario::typography::colon;
 use scenario::{GlossaryTerm, rows, text};
-use view::Section;
-use view::choice::DialogKind;
+use view::DialogKind;
 use view::msg::Msg;
-use view::panel::{AnswerView, LessonPanel, QuestionView};
-use view::sources::further_reading;
-use view::stage::{Screen, StagePanel, with_no_break_spaces};
-use view::tools::{TableMsg, ViolationMsg};
+use view::tools::TableMsg;
+use view_player::panel::{AnswerView, LessonPanel, QuestionView};
+use view_player::sources::further_reading;
+use view_player::stage::{Screen, StagePanel, with_no_break_spaces};
+use view_player::tools::ViolationMsg;
+use view_player::{PlayerMsg, Section};
 use yew::prelude::*;
 
 impl App {
@@ -46,7 +47,7 @@ impl App {
                 { self.stage_bar(stage) }
                 <main>
                     <div class="front-play">
-                        if let Some(tabs) = &narration.scene.runs { { runs(tabs, language, dispatch) } }
+                        if let Some(tabs) = &narration.scene.runs { { runs(tabs, language, &dispatch.player()) } }
                         if let Some(row) = &narration.scene.clients { { clients(row, &narration.scene) } }
                         { scene(&narration.scene, &dispatch.reform(Msg::ClickStage)) }
                         { faults(&narration.scene.footnotes()) }
@@ -68,12 +69,12 @@ impl App {
                             </p>
                         }
                         { self.text(stage, panel) }
-                        { for self.page.run.pinned.as_ref().map(|it| pinned(it, language)) }
+                        { for stage.pinned.as_ref().map(|it| pinned(it, language)) }
                         if !narration.status.is_empty() {
                             <p class="telling-status">{ &narration.status }</p>
                         }
                         if lesson.is_last && panel.offers_figure_8 {
-                            { crate::panel::lesson::figure_8(language, dispatch) }
+                            { crate::panel::lesson::figure_8(language, &dispatch.player()) }
                         }
                         if lesson.is_last && panel.offers_log_editor && !presents && stage.walkthrough.is_none() {
                             <p>
@@ -87,7 +88,7 @@ impl App {
                         >
                             <button
                                 disabled={lesson.note_number <= 1 && !lesson.has_diverged}
-                                onclick={on_click(dispatch, Msg::PreviousNote)}
+                                onclick={on_click(dispatch, PlayerMsg::PreviousNote)}
                             >
                                 { text!(language, "back") }
                             </button>
@@ -96,9 +97,9 @@ impl App {
                             </span>
                             if !presents { { self.article_link(lesson) } }
                             if lesson.is_last && stage.walkthrough.is_some() {
-                                { button("primary", text!(language, "watch-done"), Msg::CloseLesson, dispatch) }
+                                { button("primary", text!(language, "watch-done"), PlayerMsg::CloseLesson, dispatch) }
                             } else {
-                                { next_link(lesson, presents, language, dispatch) }
+                                { next_link(lesson, presents, language, &dispatch.player()) }
                             }
                             if presents {
                                 <button
@@ -124,7 +125,7 @@ impl App {
                 { site::navigation(Some(Section::Learn), preferences, language) }
                 <span class="front-spring" />
                 if stage.walkthrough.is_some() {
-                    { button("lab", text!(language, "close"), Msg::CloseLesson, dispatch) }
+                    { button("lab", text!(language, "close"), PlayerMsg::CloseLesson, dispatch) }
                 } else {
                     if crate::ports::reachable_course(language).is_none() {
                         { button("plain", text!(language, "stage-lessons"), Msg::OpenDialog(DialogKind::Lessons), dispatch) }
@@ -141,13 +142,13 @@ impl App {
     fn article_title(&self) -> Option<&str> {
         let language = self.page.chrome.language;
         crate::ports::reachable_course(language)?;
-        language.find(rows!("article"), self.store.playback().lesson()?.name?, "")
+        language.find(rows!("article"), self.lab.player().playback.lesson()?.name?, "")
     }
 
     /// The link to this step in the lesson's article, if the site has one.
     fn article_link(&self, lesson: &LessonPanel) -> Html {
         let language = self.page.chrome.language;
-        let name = self.store.playback().lesson().and_then(|it| it.name);
+        let name = self.lab.player().playback.lesson().and_then(|it| it.name);
         let (Some(folder), Some(name)) = (crate::ports::reachable_course(language), name) else {
             return Html::default();
         };
@@ -162,8 +163,12 @@ impl App {
     /// The same with what may lie over it.
     pub(super) fn stage_page(&self, stage: &StagePanel, lesson: &LessonPanel) -> Html {
         let chrome = &self.page.chrome;
-        let notice =
-            notice("notice".to_owned(), chrome.notice.as_ref(), chrome.language, &self.dispatch);
+        let notice = notice(
+            "notice".to_owned(),
+            chrome.notice.as_ref(),
+            chrome.language,
+            &self.dispatch.player(),
+        );
         html! { <>{ self.staged(stage, lesson) }{ notice }{ self.dialog() }</> }
     }
 
@@ -171,20 +176,20 @@ impl App {
     fn below(&self, stage: &StagePanel, lesson: &LessonPanel) -> Html {
         let language = self.page.chrome.language;
         let dispatch = &self.dispatch;
-        let is_playing = stage.walkthrough.unwrap_or(self.store.is_moving());
+        let is_playing = stage.walkthrough.unwrap_or(self.lab.player().is_moving());
         let plays = if is_playing { text!(language, "pause") } else { text!(language, "play") };
         html! {
             <footer>
                 if lesson.goal.is_some() {
-                    { button("plain", text!(language, "start-again"), Msg::StartAgain, dispatch) }
+                    { button("plain", text!(language, "start-again"), PlayerMsg::StartAgain, dispatch) }
                 } else if lesson.note_number > 1 && stage.walkthrough.is_none() {
-                    <button class="plain" onclick={on_click(&self.dispatch, Msg::ReplayStep)}>
+                    <button class="plain" onclick={on_click(&self.dispatch, PlayerMsg::ReplayStep)}>
                         { glyph(RESTART) }
                         { text!(language, "stage-replay") }
                     </button>
                 }
-                if is_playing || stage.walkthrough.is_some() || !self.store.playback().is_at_note() {
-                    { button("plain", plays, Msg::PlayOrPause, dispatch) }
+                if is_playing || stage.walkthrough.is_some() || !self.lab.player().playback.is_at_note() {
+                    { button("plain", plays, PlayerMsg::PlayOrPause, dispatch) }
                 }
             </footer>
         }
@@ -265,7 +270,7 @@ impl App {
                     { violation(texts, &narration.scene) }
                 }
                 if let (Some(label), None) = (stage.narration.scene.replay, stage.walkthrough) {
-                    <p>{ button("small", label, Msg::Violation(ViolationMsg::Replay), &self.dispatch) }</p>
+                    <p>{ button("small", label, PlayerMsg::Violation(ViolationMsg::Replay), &self.dispatch) }</p>
                 }
                 if lesson.has_diverged {
                     <p class="telling-above">{ text!(language, "lesson-left") }</p>
@@ -286,7 +291,7 @@ impl App {
         let has_buttons = question.answers.iter().any(|it| it.server.is_none());
         let answer = |(position, it): (usize, &AnswerView)| {
             if question.is_open {
-                let onclick = on_click(&self.dispatch, Msg::Answer(position));
+                let onclick = on_click(&self.dispatch, PlayerMsg::Answer(position));
                 return html! { if has_buttons { <button {onclick}>{ &it.label }</button> } };
             }
             let (class, sign) = verdict(question, it, language);

@@ -1,10 +1,10 @@
 //! The lab's changes to what all tabs share: the saved runs, the progress and the reader's own lessons.
 
 use crate::ports::{self, Work};
+use view::Lab;
 use view::course_progress::CourseProgress;
 use view::msg::Msg;
 use view::saved::RunKeeper;
-use view::store::Store;
 
 /// The relation of this page to the browser's storage.
 #[derive(Default)]
@@ -20,29 +20,29 @@ pub(super) struct Stored {
 
 impl Stored {
     /// Loads the reader's progress, and looks for the opened run among the saved ones.
-    pub(super) fn load(store: &mut Store) -> Self {
+    pub(super) fn load(lab: &mut Lab) -> Self {
         let mut stored = Self { course_progress: ports::course_progress(), ..Self::default() };
-        stored.save_run(store);
+        stored.save_run(lab);
         stored
     }
 
     /// Stores the shown run if it holds the user's work. Undoing all of that removes it again.
-    pub(super) fn save_run(&mut self, store: &mut Store) {
+    pub(super) fn save_run(&mut self, lab: &mut Lab) {
         let now = js_sys::Date::now() as u64;
-        ports::with_saved_runs(|runs| self.keeper.follow(store, runs, now));
+        ports::with_saved_runs(|runs| self.keeper.follow(lab, runs, now));
         ports::set_saved(Work::LongRun, !self.keeper.is_too_long());
 
         let version = self.keeper.version();
-        self.offers_last_run = version.is_none() && !store.has_work() && ports::has_last_run();
+        self.offers_last_run = version.is_none() && !lab.has_work() && ports::has_last_run();
         if version.is_some_and(|version| version.changed_at >= now && version.visit.has_writing()) {
             ports::request_persistence();
         }
     }
 
     /// Stores the shown run at the end of the page.
-    pub(super) fn save_last(&self, store: &Store) {
+    pub(super) fn save_last(&self, lab: &Lab) {
         let now = js_sys::Date::now() as u64;
-        ports::with_saved_runs(|runs| self.keeper.follow_last(store, runs, now));
+        ports::with_saved_runs(|runs| self.keeper.follow_last(lab, runs, now));
     }
 
     /// The message for the store if the number of unsaved runs and lessons has changed.
@@ -58,8 +58,8 @@ impl Stored {
     }
 
     /// Merges the progress and the lessons of this tab with those that are stored now.
-    pub(super) fn save_course_progress(&mut self, store: &mut Store) {
-        let merged = store.merge_course_progress(&self.course_progress, &ports::course_progress());
+    pub(super) fn save_course_progress(&mut self, lab: &mut Lab) {
+        let merged = lab.merge_course_progress(&self.course_progress, &ports::course_progress());
         ports::save_course_progress(merged);
 
         // A change that could not be stored is then still this tab's own.

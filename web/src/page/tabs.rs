@@ -4,15 +4,15 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::{rows, text};
 use view::Page;
-use view::choice::Tab;
 use view::msg::Msg;
+use view_player::choice::Tab;
 use yew::prelude::*;
 
 const ORDER: [Tab; 5] = [Tab::Logs, Tab::Roles, Tab::Why, Tab::Client, Tab::Lesson];
 
 /// The row of names. Where there is room for all panels, it is not drawn. `why` names the panel that
 /// replaces Why.
-pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch) -> Html {
+pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch<Msg>) -> Html {
     let shown = page.chrome.tab;
     let language = page.chrome.language;
 
@@ -34,7 +34,7 @@ pub(crate) fn tabs(page: &Page, why: Option<&'static str>, dispatch: &Dispatch) 
     };
     let there = ORDER.iter().filter(|tab| match tab {
         Tab::Lesson => page.lesson.is_some(),
-        Tab::Client => !page.run.is_log,
+        Tab::Client => !page.chrome.is_log,
         Tab::Why | Tab::Logs | Tab::Roles => true,
     });
     html! {

@@ -4,14 +4,14 @@ use super::button::on_click;
 use crate::dispatch::Dispatch;
 use scenario::{rows, text};
 use sim::Property;
-use view::msg::Msg;
-use view::panel::PropertyBadge;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::panel::PropertyBadge;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// Draws a badge for each violated property, which leads to the record that violated it, and one for all that hold.
 pub(crate) fn badges(
-    properties: &view::panel::PropertyBadges,
+    properties: &view_player::panel::PropertyBadges,
     is_crowded: bool,
     language: Language,
     dispatch: &Dispatch,
@@ -40,7 +40,7 @@ fn violated_badge(badge: &PropertyBadge, language: Language, dispatch: &Dispatch
             <button
                 class="lamp is-broken"
                 title={text.clone()}
-                onclick={on_click(dispatch, Msg::SeekRecord(*record))}
+                onclick={on_click(dispatch, PlayerMsg::SeekRecord(*record))}
             >
                 <span class="brief" aria-hidden="true">
                     { "✗ " }

@@ -7,11 +7,10 @@ use crate::panel::button::button;
 use raft::{NodeId, NodeSet};
 use scenario::{Pin, rows, text};
 use sim::{Action, ReadMethod};
-use std::rc::Rc;
-use view::msg::Msg;
-use view::panel::{ClientPanel, RequestState, RequestView};
-use view::tools::StoryMsg;
-use view::words::Language;
+use view_player::panel::{ClientPanel, RequestState, RequestView};
+use view_player::tools::StoryMsg;
+use view_player::words::Language;
+use view_player::{PlayerMsg, Shared};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -21,7 +20,7 @@ pub(crate) const INPUT: &str = "console";
 /// The console: a request, its target, and the answers.
 #[derive(PartialEq)]
 pub(crate) struct Client {
-    pub(crate) panel: Rc<ClientPanel>,
+    pub(crate) panel: Shared<ClientPanel>,
     pub(crate) language: Language,
     pub(crate) servers: u8,
     /// The leader to which a request goes by default, while several servers lead.
@@ -41,14 +40,14 @@ impl Drawing for Client {
 
         let onsubmit = dispatch.reform(|event: SubmitEvent| {
             event.prevent_default();
-            Msg::SendRequest
+            PlayerMsg::SendRequest
         });
         let oninput = dispatch.reform(|event: InputEvent| {
-            Msg::TypeRequest(event.target_unchecked_into::<HtmlInputElement>().value())
+            PlayerMsg::TypeRequest(event.target_unchecked_into::<HtmlInputElement>().value())
         });
         let onchange = dispatch.reform(|event: Event| {
             let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Msg::SetTarget(value.parse().ok().and_then(NodeId::new))
+            PlayerMsg::SetTarget(value.parse().ok().and_then(NodeId::new))
         });
 
         let has_notes = client.reads.is_some() || client.error.is_some();
@@ -113,7 +112,7 @@ fn reads(chosen: Option<ReadMethod>, language: Language, dispatch: &Dispatch) ->
             Some(method) => language.part(rows!("choice"), method.id(), 0),
             None => text!(language, "through-log"),
         };
-        choice("", label, method == chosen, Msg::SetReadMethod(method), dispatch)
+        choice("", label, method == chosen, PlayerMsg::SetReadMethod(method), dispatch)
     });
 
     html! {
@@ -145,8 +144,8 @@ fn request(
     let overwrite = panel.overwritten.iter().find(|(request, _)| *request == id);
     let overwrite = overwrite.map(|(_, event)| StoryMsg::Reveal(*event));
     let class = classes!(outcome_class(request.state), overwrite.map(|_| "has-trace"));
-    let pin = Msg::TogglePin(Pin::Reply(Some(id.0)));
-    let open = on_click(dispatch, Msg::OpenRequest(id));
+    let pin = PlayerMsg::TogglePin(Pin::Reply(Some(id.0)));
+    let open = on_click(dispatch, PlayerMsg::OpenRequest(id));
 
     html! {
         <li key={id.0} class={request.detail.is_some().then_some("is-open")}>
@@ -165,7 +164,7 @@ fn request(
                 { &request.outcome }
                 if let Some(msg) = overwrite {
                     { "; " }
-                    { button("plain overwritten", text!(language, "story-trace"), Msg::Story(msg), dispatch) }
+                    { button("plain overwritten", text!(language, "story-trace"), PlayerMsg::Story(msg), dispatch) }
                 }
             </span>
             if !request.latency.is_empty() {
@@ -202,7 +201,7 @@ fn visible_hint<'a>(request: &'a RequestView, panel: &'a ClientPanel) -> Option<
 
 /// A button that performs an action of the request's client.
 fn action(action: &Action, sign: &'static str, label: &'static str, dispatch: &Dispatch) -> Html {
-    let onclick = on_click(dispatch, Msg::Act(action.clone()));
+    let onclick = on_click(dispatch, PlayerMsg::Act(action.clone()));
     html! {
         <button type="button" class="again" title={label} aria-label={label} {onclick}>
             { sign }

@@ -4,13 +4,13 @@ use super::drawing::Drawing;
 use crate::dispatch::Dispatch;
 use crate::panel::button::{on_click, sign_button};
 use crate::site;
-use crate::tools::tool::{Slot, Tools};
+use crate::tools::lab_tool::{LabSlot, LabTools};
 use scenario::{rows, text};
 use std::rc::Rc;
-use view::choice::Tool;
 use view::msg::Msg;
 use view::tools::DrawerPanel;
-use view::words::Language;
+use view_player::choice::Tool;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The heading of the drawer, which takes the focus when a tool is opened.
@@ -35,7 +35,7 @@ pub(crate) fn tools(
     open: Option<Tool>,
     refusal: Option<&'static str>,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let buttons = GROUPS.iter().filter_map(|group| {
         let first = group.iter().copied().find(|tool| offered.contains(tool))?;
@@ -75,7 +75,7 @@ fn group_of(tool: Tool) -> &'static [Tool] {
 }
 
 /// The tabs of the tools in the same group.
-fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatch) -> Html {
+fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let group: Vec<Tool> =
         group_of(open).iter().copied().filter(|tool| offered.contains(tool)).collect();
 
@@ -88,7 +88,7 @@ fn siblings(open: Tool, offered: &[Tool], language: Language, dispatch: &Dispatc
     }
 }
 
-fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html {
+fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let label = language.part(rows!("panel"), tool.id(), 0);
     let tooltip = language.part(rows!("panel"), tool.id(), 1);
 
@@ -115,9 +115,9 @@ fn tab(tool: Tool, open: Tool, language: Language, dispatch: &Dispatch) -> Html 
 #[derive(PartialEq)]
 pub(crate) struct Drawer {
     pub(crate) panel: Option<Rc<DrawerPanel>>,
-    pub(crate) tools: Tools,
+    pub(crate) tools: LabTools,
     pub(crate) language: Language,
-    pub(crate) dispatch: Dispatch,
+    pub(crate) dispatch: Dispatch<Msg>,
 }
 
 impl Drawing for Drawer {
@@ -151,7 +151,7 @@ impl Drawing for Drawer {
                     </button>
                     { sign_button("plain icon", text!(language, "close-drawer"), "×", close, dispatch) }
                 </header>
-                { content(panel.is_readonly && tool != Tool::Status, tools.view(Slot::Drawer(panel), *language, dispatch)) }
+                { content(panel.is_readonly && tool != Tool::Status, tools.view(LabSlot::Drawer(panel), *language, dispatch)) }
             </section>
         }
     }

@@ -1,7 +1,7 @@
 //! The entries of a message, drawn like the cells of a log.
 
 use super::term_class;
-use view::panel::CarriedEntry;
+use view_player::panel::CarriedEntry;
 use yew::prelude::*;
 
 pub(crate) fn entries(entries: &[CarriedEntry]) -> Html {

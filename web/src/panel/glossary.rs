@@ -3,7 +3,7 @@
 use super::arrow_keys::move_focus;
 use scenario::GlossaryTerm;
 use scenario::typography::closing_length;
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The keys that lead to a definition. A panel has one tab stop for all of them.

@@ -8,9 +8,10 @@ use scenario::typography::join;
 use sim::{Action, LinkAction};
 use std::rc::Rc;
 use view::msg::Msg;
-use view::panel::Headline;
-use view::tools::StoryMsg;
-use view::words::Language;
+use view::tools::WalkthroughMsg;
+use view_player::PlayerMsg;
+use view_player::panel::Headline;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The name of the element, which gets the focus back from the list of recoveries.
@@ -22,7 +23,7 @@ pub(crate) fn panel(
     headline: Option<Rc<Headline>>,
     offers_walkthrough: bool,
     language: Language,
-    dispatch: Dispatch,
+    dispatch: Dispatch<Msg>,
 ) -> Html {
     let class = headline.as_ref().map(|headline| {
         classes!(
@@ -55,8 +56,12 @@ pub(crate) fn panel(
 }
 
 /// The button Watch what happened.
-pub(crate) fn watch_button(class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
-    let watch = Msg::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
+pub(crate) fn watch_button(
+    class: &'static str,
+    language: Language,
+    dispatch: &Dispatch<Msg>,
+) -> Html {
+    let watch = Msg::Walkthrough(WalkthroughMsg::Watch(!ports::prefers_reduced_motion()));
     button(class, text!(language, "watch"), watch, dispatch)
 }
 
@@ -65,7 +70,7 @@ struct Props {
     headline: Rc<Headline>,
     /// The button that follows the repairs, if any.
     watch: Html,
-    dispatch: Dispatch,
+    dispatch: Dispatch<Msg>,
 }
 
 #[component]
@@ -81,7 +86,7 @@ fn Contents(props: &Props) -> Html {
     let announcement = announced.borrow().1.clone();
 
     // The buttons that were there when the pointer or the focus came. They stay until it leaves or clicks one.
-    let held = use_state_eq(|| None::<Vec<(String, Msg)>>);
+    let held = use_state_eq(|| None::<Vec<(String, PlayerMsg)>>);
     let hold = {
         let held = held.clone();
         let repairs = headline.repairs.clone();
@@ -154,10 +159,10 @@ fn Contents(props: &Props) -> Html {
 }
 
 /// True for a plain Heal. The ring has that button, where it stays in place while the sentence changes.
-fn is_heal(msg: &Msg) -> bool {
+fn is_heal(msg: &PlayerMsg) -> bool {
     let is_heal = |action: &Action| matches!(action, Action::Link(LinkAction::Heal()));
-    if let Msg::ActAll(actions) = msg {
+    if let PlayerMsg::ActAll(actions) = msg {
         return matches!(&actions[..], [action] if is_heal(action));
     }
-    matches!(msg, Msg::Act(action) if is_heal(action))
+    matches!(msg, PlayerMsg::Act(action) if is_heal(action))
 }

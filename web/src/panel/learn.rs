@@ -2,10 +2,8 @@
 
 use crate::dispatch::Dispatch;
 use crate::{ports, site};
-use view::Section;
-use view::choice::DialogKind;
-use view::msg::Msg;
-use view::words::Language;
+use view_player::words::Language;
+use view_player::{LabRequest, PlayerMsg, Section};
 use yew::prelude::*;
 
 /// The link to the articles. Where they cannot be opened, it shows the list of lessons over the run.
@@ -14,7 +12,7 @@ pub(crate) fn learn_link(class: &'static str, language: Language, dispatch: &Dis
     let onclick = move |event: MouseEvent| {
         if ports::reachable_course(language).is_none() {
             event.prevent_default();
-            dispatch.emit(Msg::OpenDialog(DialogKind::Lessons));
+            dispatch.emit(PlayerMsg::Lab(LabRequest::OpenLessons));
         }
     };
 

@@ -2,9 +2,9 @@
 
 use super::term_class;
 use scenario::text;
-use view::LineState;
-use view::panel::{ListingLine, NamedValue, ValuePart};
-use view::words::Language;
+use view_player::LineState;
+use view_player::panel::{ListingLine, NamedValue, ValuePart};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The classes of a line. `ends_path` is true for the last one that the step reached.

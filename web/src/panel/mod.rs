@@ -1,4 +1,4 @@
-//! The panels: each draws its type from `view/src/panel`.
+//! The panels: each draws its type from `view-player/src/panel`.
 //!
 //! Invariant: a panel knows neither another one nor the page around it.
 
@@ -45,7 +45,7 @@ pub(crate) const fn term_class(term: Term) -> &'static str {
     if term.0 == 0 {
         return "term-none";
     }
-    match (term.0 - 1) % view::shapes::TERM_COLOURS {
+    match (term.0 - 1) % view_player::geometry::shapes::TERM_COLOURS {
         0 => "term-0",
         1 => "term-1",
         2 => "term-2",

@@ -4,7 +4,7 @@ use super::button::button;
 use crate::dispatch::Dispatch;
 use scenario::text;
 use view::msg::Msg;
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -17,7 +17,7 @@ pub(crate) const BUTTON: &str = "add-note";
 pub(crate) fn note_form(
     (text, moment): &(String, String),
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let oninput = dispatch.reform(|event: InputEvent| {
         Msg::TypeNote(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()))

@@ -2,7 +2,7 @@
 
 use crate::dispatch::Dispatch;
 use crate::ports;
-use view::msg::Msg;
+use view_player::PlayerMsg;
 use yew::prelude::*;
 
 /// The button and its menu. `name` lets the focus return to it when a form that one of its items opened is closed.
@@ -16,7 +16,7 @@ pub(super) fn overflow_menu(name: &'static str, label: &'static str, items: Html
 }
 
 /// An item that closes the menu.
-pub(super) fn command(label: &'static str, msg: Msg, dispatch: &Dispatch) -> Html {
+pub(super) fn command(label: &'static str, msg: PlayerMsg, dispatch: &Dispatch) -> Html {
     let onclick = dispatch.reform(move |_: MouseEvent| {
         ports::close_dropdown(None);
         msg.clone()

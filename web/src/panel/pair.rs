@@ -2,8 +2,8 @@
 
 use super::button::on_click;
 use crate::dispatch::Dispatch;
-use view::msg::Msg;
-use view::panel::RunNames;
+use view_player::PlayerMsg;
+use view_player::panel::RunNames;
 use yew::prelude::*;
 
 /// The switch between two runs.
@@ -20,7 +20,7 @@ pub(super) fn switch(names: &RunNames, dispatch: &Dispatch) -> Html {
 /// The button of one run: 0 is the original, and 1 the changed one.
 fn run_button(names: &RunNames, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
-    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
+    let turn = if is_on { None } else { Some(on_click(dispatch, PlayerMsg::SwapPair)) };
     let name = names.runs[side].clone();
     html! {
         <button

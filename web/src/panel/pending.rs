@@ -10,11 +10,11 @@ use raft::{NodeId, Timer};
 use scenario::{Pin, rows, text};
 use sim::{MessageAction, ServerAction};
 use std::rc::Rc;
-use view::msg::Msg;
-use view::panel::{PendingMessage, PendingPanel};
-use view::shapes::shape_id;
-use view::tools::AlgorithmView;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::geometry::shapes::shape_id;
+use view_player::panel::{PendingMessage, PendingPanel};
+use view_player::tools::AlgorithmView;
+use view_player::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -24,9 +24,9 @@ pub(crate) fn mode(is_manual: bool, language: Language, dispatch: &Dispatch) -> 
     let buttons =
         modes.map(|(selects_manual, label)| match sim::Action::set_manual(selects_manual) {
             Some(action) if selects_manual != is_manual => {
-                choice("", label, false, Msg::Act(action), dispatch)
+                choice("", label, false, PlayerMsg::Act(action), dispatch)
             }
-            Some(_) | None => choice("", label, true, Msg::DismissNotice, dispatch),
+            Some(_) | None => choice("", label, true, PlayerMsg::DismissNotice, dispatch),
         });
 
     html! {
@@ -62,10 +62,10 @@ impl Drawing for PendingList {
                     <h2>{ text!(language, "pending-tab") }</h2>
                     { self.filter() }
                     if !pending.deliver_all.is_empty() {
-                        { button("plain small", text!(language, "pending-deliver-all"), Msg::ActAll(pending.deliver_all.clone()), dispatch) }
+                        { button("plain small", text!(language, "pending-deliver-all"), PlayerMsg::ActAll(pending.deliver_all.clone()), dispatch) }
                     }
                     if !pending.drop_all.is_empty() {
-                        { button("plain small", language.part(rows!("action"), "drop-all", 0), Msg::ActAll(pending.drop_all.clone()), dispatch) }
+                        { button("plain small", language.part(rows!("action"), "drop-all", 0), PlayerMsg::ActAll(pending.drop_all.clone()), dispatch) }
                     }
                 </div>
                 <div
@@ -111,7 +111,7 @@ impl PendingList {
         let PendingPanel { servers, filter, .. } = *self.pending;
         let onchange = self.dispatch.reform(|event: Event| {
             let number = event.target_unchecked_into::<HtmlSelectElement>().value();
-            Msg::FilterPending(number.parse().ok().and_then(NodeId::new))
+            PlayerMsg::FilterPending(number.parse().ok().and_then(NodeId::new))
         });
         let options = servers.iter().map(|id| {
             let value = id.number().to_string();
@@ -133,7 +133,7 @@ impl PendingList {
         let preview =
             self.pending.preview.as_ref().filter(|(of, _)| *of == id).map(|(_, text)| text);
         let is_pinned = self.pins.contains(&Pin::Message(id));
-        let on_select = on_click(dispatch, Msg::PreviewMessage(id));
+        let on_select = on_click(dispatch, PlayerMsg::PreviewMessage(id));
 
         html! {
             <li key={id.to_string()} class={preview.map(|_| "is-selected")}>
@@ -156,7 +156,7 @@ impl PendingList {
                 if let Some(text) = preview {
                     <p class="preview" role="status">
                         <b>{ text!(language, "pending-preview") }</b>{ " " }{ text }{ " " }
-                        { choice("small", text!(language, "pin"), is_pinned, Msg::TogglePin(Pin::Message(id)), dispatch) }
+                        { choice("small", text!(language, "pin"), is_pinned, PlayerMsg::TogglePin(Pin::Message(id)), dispatch) }
                     </p>
                     { self.listing() }
                 }
@@ -165,7 +165,7 @@ impl PendingList {
     }
 
     fn action(&self, class: &'static str, label: &'static str, action: MessageAction) -> Html {
-        button(class, label, Msg::Act(action.into()), &self.dispatch)
+        button(class, label, PlayerMsg::Act(action.into()), &self.dispatch)
     }
 
     fn timer(&self, (id, timer): (NodeId, Timer)) -> Html {
@@ -173,7 +173,8 @@ impl PendingList {
             Timer::Election => text!(self.language, "pending-election"),
             Timer::Heartbeat => text!(self.language, "pending-heartbeat"),
         };
-        let onclick = on_click(&self.dispatch, Msg::Act(ServerAction::timeout(id, timer).into()));
+        let onclick =
+            on_click(&self.dispatch, PlayerMsg::Act(ServerAction::timeout(id, timer).into()));
         html! {
             <button key={format!("{id} {name}")} class="small" {onclick}>
                 <b>{ id.to_string() }</b>

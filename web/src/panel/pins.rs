@@ -4,10 +4,10 @@ use super::button::{choice, sign_button};
 use super::client::outcome_class;
 use crate::dispatch::Dispatch;
 use scenario::{Pin, Variable, text};
-use view::msg::Msg;
-use view::panel::{PinnedCard, PinnedVariable, PinsPanel};
-use view::shapes::CLIENT;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::geometry::shapes::CLIENT;
+use view_player::panel::{PinnedCard, PinnedVariable, PinsPanel};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// All pinned values as one block, for places without the log table.
@@ -64,7 +64,7 @@ fn pinned_card(card: &PinnedCard, language: Language, dispatch: Option<&Dispatch
             "plain icon small",
             text!(language, "unpin"),
             "×",
-            Msg::TogglePin(card.pin),
+            PlayerMsg::TogglePin(card.pin),
             dispatch,
         )
     });
@@ -90,7 +90,7 @@ pub(crate) fn choices(pins: &[Pin], language: Language, dispatch: &Dispatch) -> 
     let variables = Variable::ALL.iter().map(|it| (Pin::Variable(*it), it.name()));
     let all = variables.chain([(Pin::Reply(None), text!(language, "pin-reply"))]);
     let items = all.map(|(pin, name)| {
-        choice("plain", name, pins.contains(&pin), Msg::TogglePin(pin), dispatch)
+        choice("plain", name, pins.contains(&pin), PlayerMsg::TogglePin(pin), dispatch)
     });
 
     html! {

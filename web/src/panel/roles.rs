@@ -7,12 +7,11 @@ use super::glossary::{DefinitionKeys, named};
 use super::shape;
 use crate::dispatch::Dispatch;
 use scenario::text;
-use std::rc::Rc;
-use view::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
-use view::geometry::{Round, Size};
-use view::msg::Msg;
-use view::panel::RolesPanel;
-use view::words::Language;
+use view_player::drawing::{ArrowDrawing, RoleBox, RolesDrawing};
+use view_player::geometry::{Round, Size};
+use view_player::panel::RolesPanel;
+use view_player::words::Language;
+use view_player::{PlayerMsg, Shared};
 use yew::prelude::*;
 
 /// The area of the diagram.
@@ -21,7 +20,7 @@ pub(crate) const DIAGRAM: &str = "roles";
 /// The role diagram with the servers on their roles. The last transition is highlighted.
 #[derive(PartialEq)]
 pub(crate) struct Roles {
-    pub(crate) panel: Rc<RolesPanel>,
+    pub(crate) panel: Shared<RolesPanel>,
     /// The size of the area.
     pub(crate) size: Size,
     pub(crate) language: Language,
@@ -71,8 +70,8 @@ fn arrow(arrow: ArrowDrawing, is_tab_stop: bool, dispatch: &Dispatch) -> Html {
             tabindex={if is_tab_stop { "0" } else { "-1" }}
             aria-label={shape.name(&description)}
             aria-disabled={(!is_taken).to_string()}
-            onclick={on_click(dispatch, Msg::SeekArrow(pair))}
-            onkeydown={on_key_press(dispatch, Msg::SeekArrow(pair))}
+            onclick={on_click(dispatch, PlayerMsg::SeekArrow(pair))}
+            onkeydown={on_key_press(dispatch, PlayerMsg::SeekArrow(pair))}
         >
             <title>{ description }</title>
             <path class="hit" d={line} />
@@ -98,7 +97,7 @@ fn role_box(
                 width={(rect.width + 4.0).px().to_string()}
                 height={(rect.height + 4.0).px().to_string()}
                 rx={(rect.height / 2.0 + 2.0).px().to_string()}
-                onclick={on_click(dispatch, Msg::Select(id))}
+                onclick={on_click(dispatch, PlayerMsg::Select(id))}
             >
                 <title>{ panel.names.full(id).map_or_else(|| id.to_string(), str::to_owned) }</title>
             </rect>

@@ -8,10 +8,11 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::text;
 use std::rc::Rc;
-use view::geometry::{Round, Scale, Size};
-use view::msg::Msg;
-use view::panel::{EmbedView, MarkerView, TimelinePanel};
-use view::words::Language;
+use view_figure::EmbedView;
+use view_player::PlayerMsg;
+use view_player::geometry::{Round, Scale, Size};
+use view_player::panel::MarkerView;
+use view_player::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -39,7 +40,7 @@ pub(crate) fn scale(embed: &EmbedView, size: Size) -> Scale {
 #[derive(PartialEq)]
 pub(crate) struct Scrubber {
     pub(crate) embed: Rc<EmbedView>,
-    pub(crate) timeline: Rc<TimelinePanel>,
+    pub(crate) is_playing: bool,
     pub(crate) size: Size,
     pub(crate) language: Language,
     pub(crate) dispatch: Dispatch,
@@ -47,12 +48,11 @@ pub(crate) struct Scrubber {
 
 impl Drawing for Scrubber {
     fn draw(&self) -> Html {
-        let Self { embed, timeline, size, language, dispatch } = self;
+        let Self { embed, is_playing, size, language, dispatch } = self;
         let embed = &embed;
-        let timeline = &timeline;
         let scale = scale(embed, *size);
 
-        let (play_icon, play) = if timeline.is_playing {
+        let (play_icon, play) = if *is_playing {
             (PAUSE, text!(language, "pause"))
         } else {
             (FORWARD, text!(language, "play"))
@@ -60,17 +60,17 @@ impl Drawing for Scrubber {
 
         html! {
             <div class="scrub" role="group" aria-label={text!(language, "panel.timeline")}>
-                { icon_button("start", TO_START, text!(language, "to-start"), Msg::ToStart, dispatch) }
-                { icon_button("back", BACK, text!(language, "step-back"), Msg::StepBack, dispatch) }
+                { icon_button("start", TO_START, text!(language, "to-start"), PlayerMsg::ToStart, dispatch) }
+                { icon_button("back", BACK, text!(language, "step-back"), PlayerMsg::StepBack, dispatch) }
                 <button
                     class="primary icon play"
                     aria-label={play}
                     title={play}
-                    onclick={on_click(dispatch, Msg::PlayOrPause)}
+                    onclick={on_click(dispatch, PlayerMsg::PlayOrPause)}
                 >
                     { icon(play_icon) }
                 </button>
-                { icon_button("", FORWARD, text!(language, "step-forward"), Msg::StepForward, dispatch) }
+                { icon_button("", FORWARD, text!(language, "step-forward"), PlayerMsg::StepForward, dispatch) }
                 <span data-name={CLOCK} class="clock" role="timer" aria-live="off" translate="no" />
                 <div data-name={SCRUBBER} class="rail" translate="no">
                     <svg
@@ -130,7 +130,7 @@ fn seek_to_pointer(is_press: bool, scale: Scale, dispatch: &Dispatch) -> Callbac
         }
 
         let x = pointer_x(&event, &surface, scale.width + 2.0 * MARGIN);
-        dispatch.emit(Msg::Seek(scale.time(x)));
+        dispatch.emit(PlayerMsg::Seek(scale.time(x)));
     })
 }
 

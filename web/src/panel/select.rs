@@ -1,17 +1,16 @@
 //! A choice from a short list, with its name before it.
 
 use crate::dispatch::Dispatch;
-use view::msg::Msg;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 /// One of these values. `choose` makes the message for another one.
-pub(crate) fn select<T: Copy + PartialEq + 'static>(
+pub(crate) fn select<T: Copy + PartialEq + 'static, M: 'static>(
     name: &'static str,
     options: &[(T, AttrValue)],
     chosen: T,
-    choose: impl Fn(T) -> Msg + 'static,
-    dispatch: &Dispatch,
+    choose: impl Fn(T) -> M + 'static,
+    dispatch: &Dispatch<M>,
 ) -> Html {
     let values: Vec<T> = options.iter().map(|(value, _)| *value).collect();
     let onchange = dispatch.reform(move |event: Event| {

@@ -2,8 +2,8 @@
 
 use super::drawing::Drawing;
 use raft::{NodeId, Term};
-use view::drawing::{Colour, Shape, ShapeKind};
-use view::shapes::TERM_COLOURS;
+use view_player::drawing::{Colour, Shape, ShapeKind};
+use view_player::geometry::shapes::TERM_COLOURS;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 

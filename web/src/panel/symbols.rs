@@ -3,8 +3,8 @@
 use super::shape;
 use crate::ports;
 use sim::MessageKind;
-use view::drawing::{Colour, icons};
-use view::shapes::shape_id;
+use view_player::drawing::{Colour, icons};
+use view_player::geometry::shapes::shape_id;
 use yew::prelude::*;
 
 /// The id of the cross over a lost message.

@@ -3,9 +3,9 @@
 use super::button::{button, on_click};
 use crate::dispatch::Dispatch;
 use scenario::text;
+use view::Chrome;
 use view::msg::Msg;
-use view::panel::Chrome;
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The changes that can be undone and redone.
@@ -18,7 +18,7 @@ pub(crate) struct Undo {
 
 impl Undo {
     pub(crate) fn of(chrome: &Chrome) -> Self {
-        Self { last_change: chrome.header.undo.clone(), can_redo: chrome.can_redo }
+        Self { last_change: chrome.undo.clone(), can_redo: chrome.can_redo }
     }
 
     /// True if there is something to undo or to redo.
@@ -31,7 +31,7 @@ impl Undo {
         &self,
         is_beside_play: bool,
         language: Language,
-        dispatch: &Dispatch,
+        dispatch: &Dispatch<Msg>,
     ) -> Html {
         html! {
             <>

@@ -3,8 +3,8 @@
 use super::document::{document, find, window};
 use js_sys::Reflect;
 use view::Visit;
-use view::embed::EmbedOptions;
-use view::words::Language;
+use view_figure::embed::EmbedOptions;
+use view_player::words::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{History, HtmlElement, Url};
 

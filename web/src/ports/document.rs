@@ -56,7 +56,7 @@ pub(crate) fn new_definitions() -> Option<web_sys::Element> {
 /// The milliseconds for which the first paint has moved, if it has, and the time now.
 pub(crate) fn first_paint_time() -> Option<(f64, f64)> {
     let since = document().document_element()?.get_attribute("data-since")?;
-    let since = view::decimal(&since, 0)? as f64;
+    let since = since.parse::<f64>().ok()?;
     let now = window().performance()?.now();
     Some(((now - since).clamp(0.0, PRERENDERED_MS), now))
 }

@@ -3,7 +3,7 @@
 use super::document::{unit, window};
 use gloo_timers::callback::Interval;
 use std::rc::Rc;
-use view::geometry::Size;
+use view_player::geometry::Size;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, ResizeObserver, ResizeObserverEntry};

@@ -5,10 +5,11 @@
 use super::address::is_embedded;
 use super::document::{document, media_matches, window};
 use std::cell::Cell;
-use view::choice::Theme;
 use view::course_progress::CourseProgress;
-use view::panel::Chrome;
-use view::words::{self, Language};
+use view_player::choice::Theme;
+use view_player::panel::Header;
+use view_player::words;
+use view_player::words::Language;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Storage;
@@ -89,17 +90,10 @@ pub(super) fn save_json(key: &str, value: &JsValue) -> bool {
     js_sys::JSON::stringify(value).is_ok_and(|text| store(key, &String::from(text)))
 }
 
-/// Sets the document's language, colour theme and title.
-pub(crate) fn apply_chrome(chrome: &Chrome) {
-    apply_preferences(chrome.language, chrome.theme);
-    set_title(&chrome.header.title);
-
-    // The loader sets this only for `?embed`, not for a share link in a frame.
-    if chrome.embed.as_ref().is_some_and(|embed| embed.is_framed)
-        && let Some(root) = document().document_element()
-    {
-        drop(root.set_attribute("data-embed", ""));
-    }
+/// Gives the document this language, these colours and the title of this run.
+pub(crate) fn apply_chrome(language: Language, theme: Theme, header: &Header) {
+    apply_preferences(language, theme);
+    set_title(&header.title);
 }
 
 /// Names the document after a run, whose title may be empty.

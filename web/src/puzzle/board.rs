@@ -7,11 +7,12 @@ use crate::panel::logs::table::Selection;
 use crate::panel::{cluster, logs, shape};
 use raft::NodeId;
 use scenario::text;
-use view::RunView;
-use view::drawing::ClusterDrawing;
-use view::geometry::{Round, Size, translate};
-use view::msg::Msg;
-use view::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
+use view_figure::puzzle::{MoveButton, PuzzleMsg, PuzzleView};
+use view_player::PlayerMsg;
+use view_player::drawing::ClusterDrawing;
+use view_player::geometry::{Round, Size, translate};
+use view_player::panel::ClusterPanel;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// Draws the board, with a ring of this size. `dispatch` takes the messages of the log table.
@@ -23,7 +24,7 @@ pub(super) fn board(
 ) -> Html {
     html! {
         <div class="puzzle-board">
-            { ring(&view.run, size) }
+            { ring(&view.cluster, view.language, size) }
             { log_table(view, dispatch) }
             <div class="puzzle-servers">
                 { for view.servers.iter().map(|(server, buttons)| server_moves(*server, buttons, send)) }
@@ -35,9 +36,9 @@ pub(super) fn board(
 }
 
 /// The servers and their links, without controls.
-pub(crate) fn ring(run: &RunView, size: Size) -> Html {
+pub(crate) fn ring(cluster: &ClusterPanel, language: Language, size: Size) -> Html {
     let ClusterDrawing { network, servers } =
-        ClusterDrawing::of(&run.cluster, &run.cluster.layout(size), &[], run.language);
+        ClusterDrawing::of(cluster, &cluster.layout(size), &[], language);
     let descriptions: Vec<&str> =
         servers.iter().map(|server| server.description.as_str()).collect();
 
@@ -61,17 +62,17 @@ pub(crate) fn ring(run: &RunView, size: Size) -> Html {
 }
 
 fn log_table(view: &PuzzleView, dispatch: &Dispatch) -> Html {
-    let run = &view.run;
-    let language = run.language;
-    let table = &run.logs.table;
-    let drawing = run.logs_drawing(run.pinned.as_ref().map_or(&[], |pinned| &pinned.variables));
+    let language = view.language;
+    let table = &view.logs.panel.table;
+    let drawing =
+        view.logs.drawing(view.pinned.as_ref().map_or(&[], |pinned| &pinned.variables), language);
 
     html! {
         <section class="panel logs" aria-label={text!(language, "panel.logs")}>
             <div data-name={logs::TABLE} class="log-scroll">
                 { logs::table::draw(&drawing, drawing.natural_size(), Selection::default(), logs::on_table_click(table, false, dispatch), dispatch) }
             </div>
-            if table.is_opened { { button("small", text!(language, "newest"), Msg::CloseStack, dispatch) } }
+            if table.is_opened { { button("small", text!(language, "newest"), PlayerMsg::CloseStack, dispatch) } }
         </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The reader's moves and solved levels. Each has a key of its own, so that two tabs cannot undo each other's work.
 
 use crate::ports;
-use view::puzzle::{Address, LEVELS, Session};
+use view_figure::puzzle::{Address, LEVELS, Session};
 
 /// The key of a level's `moves`, or of those that have `solved` it.
 fn key(part: &str, level: &str) -> String {

@@ -5,26 +5,27 @@ use super::progress;
 use super::side::{HEADING, Side, levels};
 use crate::dispatch::Dispatch;
 use crate::event_loop::EventLoop;
-use crate::page::host::{FromHost, Host, fragment_of};
-use crate::page::motion::Animator;
-use crate::page::panes::{Pane, PaneObserver, Sizes};
+use crate::figure::host::{FromHost, Host, fragment_of};
 use crate::panel::scrubber::EMBED;
+use crate::player::motion::Animator;
+use crate::player::panes::{Pane, PaneObserver, Sizes};
 use crate::ports::Listener;
 use crate::preferences::{colours, languages};
 use crate::{downloads, ports, site};
 use scenario::text;
-use view::choice::Theme;
-use view::embed::EmbedOptions;
-use view::geometry::Size;
-use view::panel::Motion;
-use view::puzzle::{Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
-use view::queries::{HostCommand, HostRequest, State};
+use view::Route;
 use view::tools::is_local;
-use view::words::Language;
-use view::{Route, Section};
+use view_figure::TaskView;
+use view_figure::embed::EmbedOptions;
+use view_figure::puzzle::{Address, FigureLayout, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
+use view_figure::queries::{HostCommand, HostRequest, State};
+use view_player::choice::Theme;
+use view_player::geometry::Size;
+use view_player::panel::Motion;
+use view_player::words::Language;
+use view_player::{PlayerMsg, Section};
 use wasm_bindgen::JsCast;
-use web_sys::MessagePort;
-use web_sys::{Element, HtmlElement};
+use web_sys::{Element, HtmlElement, MessagePort};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -35,7 +36,7 @@ pub(crate) struct Props {
 pub(crate) enum Msg {
     Input(PuzzleMsg),
     /// A message of the log table.
-    Table(view::msg::Msg),
+    Table(PlayerMsg),
     /// The browser draws a frame at this time.
     Frame(f64),
     Measured(Pane, Size),
@@ -123,7 +124,12 @@ impl Component for Puzzle {
         if let Ok((session, view)) = &mut self.open {
             *view = PuzzleView::of(session);
             if let Some(host) = &mut self.host {
-                host.send_events(session.store(), &view.chrome, session.address().moves);
+                host.send_events(
+                    session.host_subject(),
+                    TaskView::default(),
+                    None,
+                    session.address().moves,
+                );
             }
         }
         true
@@ -138,12 +144,12 @@ impl Component for Puzzle {
             }));
         }
         let Ok((session, view)) = &self.open else { return };
-        let store = session.store();
+        let player = session.player();
 
         self.animator.redrawn();
         self.animator.place_messages(
-            &Motion::of(store),
-            &view.run.cluster.layout(self.sizes.stage),
+            &Motion::of(player),
+            &view.cluster.layout(self.sizes.stage),
             None,
             false,
             self.language,
@@ -197,7 +203,7 @@ impl Puzzle {
         }
     }
 
-    fn adjust_table(&mut self, msg: view::msg::Msg) {
+    fn adjust_table(&mut self, msg: PlayerMsg) {
         if let Ok((session, _)) = &mut self.open {
             session.adjust_table(msg);
         }
@@ -205,7 +211,7 @@ impl Puzzle {
 
     fn resize(&mut self, pane: Pane, size: Size) {
         self.sizes.set(pane, size);
-        self.adjust_table(view::msg::Msg::SetLogWidth(self.sizes.logs.width as u32));
+        self.adjust_table(PlayerMsg::SetLogWidth(self.sizes.logs.width as u32));
         if pane != Pane::Embed {
             return;
         }
@@ -231,8 +237,8 @@ impl Puzzle {
 
         match &mut self.open {
             Ok((session, _)) => {
-                session.update(PuzzleMsg::Preferences(language, theme));
-                ports::apply_chrome(&PuzzleView::of(session).chrome);
+                session.update(PuzzleMsg::SetLanguage(language));
+                ports::apply_chrome(language, theme, &PuzzleView::of(session).header);
             }
             Err(_) => self.open = open_address(language, theme),
         }
@@ -262,17 +268,17 @@ impl Puzzle {
     /// Plays the moves that the reader has made in an earlier frame, and accepts the host's port.
     fn connect_host(&mut self, port: MessagePort, moves: String) {
         let Some(host) = &mut self.host else { return };
-        let (session, view) = match &mut self.open {
+        let (session, _) = match &mut self.open {
             Ok(open) => open,
             Err(why) => return host.connect_without_run(port, why),
         };
 
         let continues = !moves.is_empty();
         let address = Address { moves, ..session.address() };
-        if continues && let Ok(resumed) = Session::open(&address, self.language, self.theme) {
+        if continues && let Ok(resumed) = Session::open(&address, self.language) {
             *session = resumed;
         }
-        host.connect(port, session.store(), &view.chrome, continues);
+        host.connect(port, session.host_subject(), continues);
     }
 
     fn answer(&mut self, ctx: &Context<Self>, query: &HostRequest) {
@@ -292,7 +298,7 @@ impl Puzzle {
             (HostCommand::Reset | HostCommand::Unset, _) => Ok(None),
             (HostCommand::Click, _) => Err(text!(self.language, "puzzle-only-moves")),
             (_, Err(why)) => Err(why.as_str()),
-            (HostCommand::State, Ok((session, _))) => Ok(Some(State::of(session.store()))),
+            (HostCommand::State, Ok((session, _))) => Ok(Some(State::of(session.player()))),
             (HostCommand::Play | HostCommand::Pause, Ok(_)) => Ok(None),
             (HostCommand::Seek | HostCommand::Act, Ok(_)) => {
                 Err(text!(self.language, "puzzle-only-moves"))
@@ -380,11 +386,11 @@ fn open_address(language: Language, theme: Theme) -> Result<(Session, PuzzleView
     let (_, fragment) = ports::address();
     let address =
         progress::resume(Address::parse(&fragment).unwrap_or_else(|| Address::new(&fragment, &[])));
-    let session = Session::open(&address, language, theme)?;
+    let session = Session::open(&address, language)?;
     ports::replace_fragment(&address.to_string());
 
     let view = PuzzleView::of(&session);
-    ports::apply_chrome(&view.chrome);
+    ports::apply_chrome(language, theme, &view.header);
     Ok((session, view))
 }
 
@@ -399,7 +405,7 @@ fn titles(language: Language) -> Vec<String> {
 /// Undo, for Ctrl+Z or Cmd+Z.
 fn shortcut(event: KeyboardEvent) -> Option<Msg> {
     let has_modifier = (event.ctrl_key() || event.meta_key()) && !event.shift_key();
-    if !has_modifier || view::keys::name(&event.key(), &event.code(), false) != "z" {
+    if !has_modifier || view_player::panel::keys::name(&event.key(), &event.code(), false) != "z" {
         return None;
     }
 

@@ -5,9 +5,9 @@ use crate::panel::listing::{facts, line_class, line_text};
 use crate::ports;
 use crate::site::mistake_link;
 use scenario::text;
-use view::panel::ListingView;
-use view::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
-use view::words::Language;
+use view_figure::puzzle::{Address, LEVELS, Phase, PuzzleMsg, PuzzleView};
+use view_player::panel::ListingView;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The name of the heading, which takes the focus when the buttons go.
@@ -34,7 +34,7 @@ impl Side<'_> {
                         if let Some(position) = view.position {
                             { text!(language, "puzzle-number", number = position + 1) }{ " · " }
                         }
-                        { &view.chrome.header.title }
+                        { &view.header.title }
                     </p>
                     if view.position.is_some() && !self.is_embedded { { levels(view.position, self.titles, language) } }
                 </div>

@@ -12,11 +12,12 @@ use raft::Index;
 use scenario::{key, text};
 use server::{column, note_classes};
 use sim::MessageKind;
-use view::geometry::Round;
-use view::shapes::{CROWN, shape_id};
-use view::stage::{
-    Arrow, ButtonKind, ButtonPosition, Flight, FlightMark, Lane, LinkLine, Members, Scene, Stage,
-    StageClick, StageMark, StageServer, marks,
+use view::first_screen::{ButtonKind, ButtonPosition};
+use view_player::geometry::Round;
+use view_player::geometry::shapes::{CROWN, shape_id};
+use view_player::stage::{
+    Arrow, Flight, FlightMark, Lane, LinkLine, Members, Scene, Stage, StageClick, StageMark,
+    StageServer, marks,
 };
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! Positions on the stage, as percentages of its size.
 
-use view::geometry::Round;
+use view_player::geometry::Round;
 
 /// The class of a column, by its place from 0.
 pub(crate) fn at(position: usize) -> String {

@@ -3,10 +3,12 @@
 use super::place::at;
 use crate::panel::term_class;
 use sim::RoleKind;
-use view::geometry::Round;
-use view::shapes::CROWN;
-use view::stage::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
-use view::stage::{EntryMark, EntryView, RingKind, Scene, ServerMark, StageClick, StageServer};
+use view_player::geometry::Round;
+use view_player::geometry::shapes::CROWN;
+use view_player::stage::measures::{CROWN_TRANSFORM, TERM_BASELINE, name_baseline, vote_box_left};
+use view_player::stage::{
+    EntryMark, EntryView, RingKind, Scene, ServerMark, StageClick, StageServer,
+};
 use yew::prelude::*;
 
 /// A server, and its log below.

@@ -1,20 +1,23 @@
 //! The picture and the buttons of a task, and the hook that plays it.
 
-use crate::page::stage_parts::{clients, faults};
+use crate::player::stage_parts::{clients, faults};
 use crate::ports;
 use crate::scene::scene;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::msg::Msg;
-use view::words::Language;
-use view::{FigureMsg, TaskPlayer, TaskView};
+use view_figure::{FigureMsg, TaskPlayer, TaskView};
+use view_player::PlayerMsg;
+use view_player::words::Language;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use yew::prelude::*;
 
 /// Plays the task in a text or a fragment. Returns its player, and the callback for its buttons.
 #[hook]
-pub(crate) fn use_task(run: &str, language: Language) -> (Rc<RefCell<TaskPlayer>>, Callback<Msg>) {
+pub(crate) fn use_task(
+    run: &str,
+    language: Language,
+) -> (Rc<RefCell<TaskPlayer>>, Callback<FigureMsg>) {
     let player = use_memo(run.to_owned(), |run| RefCell::new(TaskPlayer::open(run, language)));
     player.borrow_mut().set_language(language);
 
@@ -32,7 +35,7 @@ pub(crate) fn use_task(run: &str, language: Language) -> (Rc<RefCell<TaskPlayer>
 
 /// Sends the time of the next frame after each drawing, while the figure moves.
 #[hook]
-fn use_frames(is_moving: bool, send: Callback<Msg>) {
+fn use_frames(is_moving: bool, send: Callback<FigureMsg>) {
     let last_frame = use_mut_ref(|| None::<f64>);
     use_effect(move || {
         if !is_moving {
@@ -41,7 +44,7 @@ fn use_frames(is_moving: bool, send: Callback<Msg>) {
         let on_frame = Closure::<dyn FnMut(f64)>::new(move |now| {
             let elapsed = now - last_frame.replace(Some(now)).unwrap_or(now);
             let skips = ports::prefers_reduced_motion();
-            send.emit(if skips { Msg::Figure(FigureMsg::Skip) } else { Msg::Tick(elapsed) });
+            send.emit(if skips { FigureMsg::Skip } else { PlayerMsg::Tick(elapsed).into() });
         });
 
         let mut handle = None;
@@ -74,7 +77,7 @@ pub(crate) fn stage(player: &TaskPlayer) -> Option<Html> {
 }
 
 /// The task's sentence and its buttons, in the markup of `web/styles/task.css`.
-pub(crate) fn panel(task: &TaskView, sentence: &str, send: &Callback<Msg>) -> Html {
+pub(crate) fn panel(task: &TaskView, sentence: &str, send: &Callback<FigureMsg>) -> Html {
     let class = classes!(
         "raft-task",
         task.won.then_some("raft-won"),
@@ -82,7 +85,7 @@ pub(crate) fn panel(task: &TaskView, sentence: &str, send: &Callback<Msg>) -> Ht
         task.stuck.then_some("raft-stuck"),
         (task.clicks > 0).then_some("raft-touched")
     );
-    let on_click = |msg: FigureMsg| send.reform(move |_: MouseEvent| Msg::Figure(msg));
+    let on_click = |msg: FigureMsg| send.reform(move |_: MouseEvent| msg.clone());
 
     html! {
         <span {class} role="group" aria-label={task.goal.clone()} data-ready="">

@@ -5,9 +5,9 @@ use crate::preferences::{colours, languages};
 use crate::puzzle::ring;
 use crate::{downloads, ports, site};
 use scenario::text;
-use view::choice::Theme;
-use view::geometry::Size;
-use view::words::Language;
+use view_player::choice::Theme;
+use view_player::geometry::Size;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The size of the ring, which replaces the stage of a large cluster.
@@ -32,7 +32,7 @@ pub(super) fn TaskScreen() -> Html {
         ports::save_preferences(language, theme);
         preferences.set((language, theme));
     });
-    let picture = stage(&player).unwrap_or_else(|| ring(&player.run(), RING));
+    let picture = stage(&player).unwrap_or_else(|| ring(&player.cluster(), language, RING));
     // The heading has the goal already.
     let outcome = if task.won || task.status != task.goal { &task.status } else { "" };
 

@@ -1,4 +1,4 @@
-//! The components of the tools in `view/src/tools`, with the same folders, and their downloads.
+//! The components of the tools in `view-player/src/tools` and `view/src/tools`, with the same folders, and their downloads.
 
 #![allow(clippy::wildcard_enum_match_arm, reason = "each tool picks its own slots and effects")]
 
@@ -9,6 +9,7 @@ mod course;
 mod dialogs;
 mod find;
 mod import;
+pub(crate) mod lab_tool;
 mod overview;
 mod scenario;
 mod settings;
@@ -21,26 +22,20 @@ mod violation;
 
 use crate::downloads::{self, Failure};
 use crate::split::split;
+use lab_tool::LabTool;
 use std::rc::Rc;
 use tool::Tool;
-use view::ToolGroup;
-use view::tools::ToolSet;
+use view::Download;
+use view_player::ToolGroup;
 use wasm_bindgen::JsValue;
 
-/// A function that creates a group of tools: their code for the store, and their components.
-pub(crate) type Factory = fn() -> (ToolSet, Vec<Rc<dyn Tool>>);
+/// A function that creates a group of the player's tools: their code for the player, and their components.
+pub(crate) type Factory = fn() -> (view_player::tools::ToolSet, Vec<Rc<dyn Tool>>);
+/// The same for a group of the lab's tools.
+pub(crate) type LabFactory = fn() -> (view::tools::ToolSet, Vec<Rc<dyn LabTool>>);
 
-pub(crate) const CARD: Factory = || {
-    (
-        ToolSet::card(),
-        vec![
-            Rc::new(card::Card),
-            Rc::new(story::Story),
-            Rc::new(dialogs::Dialogs),
-            Rc::new(overview::Overview),
-        ],
-    )
-};
+pub(crate) const CARD: Factory =
+    || (view_player::tools::ToolSet::card(), vec![Rc::new(card::Card), Rc::new(story::Story)]);
 
 split!(
     card,
@@ -52,22 +47,34 @@ split!(
 split!(
     algorithm,
     fn algorithm() -> Factory {
-        || (ToolSet::algorithm(), vec![Rc::new(algorithm::Algorithm)])
+        || (view_player::tools::ToolSet::algorithm(), vec![Rc::new(algorithm::Algorithm)])
     }
 );
 
 split!(
     violation,
     fn explanation() -> Factory {
-        || (ToolSet::violation(), vec![Rc::new(violation::Violation)])
+        || (view_player::tools::ToolSet::violation(), vec![Rc::new(violation::Violation)])
+    }
+);
+
+split!(
+    dialogs,
+    fn small_dialogs() -> LabFactory {
+        || {
+            (
+                view::tools::ToolSet::dialogs(),
+                vec![Rc::new(dialogs::Dialogs), Rc::new(overview::Overview)],
+            )
+        }
     }
 );
 
 split!(
     tools,
-    fn tools() -> Factory {
+    fn tools() -> LabFactory {
         || {
-            let tools: Vec<Rc<dyn Tool>> = vec![
+            let tools: Vec<Rc<dyn LabTool>> = vec![
                 Rc::new(settings::Settings),
                 Rc::new(scenario::Scenario),
                 Rc::new(compare::Compare::default()),
@@ -77,19 +84,19 @@ split!(
                 Rc::new(share::Share::default()),
                 Rc::new(course::Course),
             ];
-            (ToolSet::tools(), tools)
+            (view::tools::ToolSet::tools(), tools)
         }
     }
 );
 
 split!(
     import,
-    fn log_import() -> Factory {
-        || (ToolSet::import(), vec![Rc::new(import::Import::default())])
+    fn log_import() -> LabFactory {
+        || (view::tools::ToolSet::import(), vec![Rc::new(import::Import::default())])
     }
 );
 
-/// Downloads a group of tools.
+/// Downloads a group of the player's tools.
 pub(crate) async fn load(group: ToolGroup) -> Result<Factory, Failure> {
     match group {
         ToolGroup::Card => {
@@ -107,15 +114,34 @@ pub(crate) async fn load(group: ToolGroup) -> Result<Factory, Failure> {
             downloads::fetch("card-styles").await?;
             explanation().await
         }
-        ToolGroup::Tools => {
-            load_shared("tools").await?;
-            tools().await
-        }
-        ToolGroup::Import => {
-            load_shared("import").await?;
-            log_import().await
-        }
     }
+}
+
+/// The tools that one download has brought.
+#[derive(Clone, Copy)]
+pub(crate) enum Arrival {
+    Player(Factory),
+    Lab(LabFactory),
+}
+
+/// Downloads a group of tools for the lab.
+pub(crate) async fn load_for_lab(download: Download) -> Result<Arrival, Failure> {
+    Ok(match download {
+        Download::Player(group) => Arrival::Player(load(group).await?),
+        Download::Dialogs => {
+            downloads::prefetch("dialogs");
+            downloads::fetch("dialog-styles").await?;
+            Arrival::Lab(small_dialogs().await?)
+        }
+        Download::Tools => {
+            load_shared("tools").await?;
+            Arrival::Lab(tools().await?)
+        }
+        Download::Import => {
+            load_shared("import").await?;
+            Arrival::Lab(log_import().await?)
+        }
+    })
 }
 
 /// Downloads the styles and the lessons that the tools use, beside the download with their code.

@@ -25,8 +25,6 @@ use sim::{History, Property, RoleKind, Time};
 #[derive(Clone, Debug)]
 pub struct Trace {
     pub(crate) file: Arc<File>,
-    /// The code behind `field_range`. As a value, it keeps the log parsers out of the page's player: 7 KB with gzip.
-    pub(crate) find_place: fn(&Self, u32, Field) -> Option<Range<usize>>,
     /// The name of the cluster, where the file has one.
     pub(crate) name: Option<String>,
     /// The server of each record, and the number of its state.
@@ -109,7 +107,6 @@ impl Trace {
     /// A cluster without servers.
     pub(crate) fn empty() -> Self {
         Self {
-            find_place: Self::parse_place,
             file: Arc::default(),
             name: None,
             records: Vec::new(),
@@ -298,14 +295,10 @@ impl Trace {
         self.file.line(number)
     }
 
-    /// The place of a field's value in a line, with its name if it has one.
+    /// The place of a field's value in a line, with its name if it has one: in its object, among its pairs, or by a
+    /// pattern.
     #[must_use]
     pub fn field_range(&self, line: u32, field: Field) -> Option<Range<usize>> {
-        (self.find_place)(self, line, field)
-    }
-
-    /// Finds a field in a line: in its object, among its pairs, or by a pattern.
-    fn parse_place(&self, line: u32, field: Field) -> Option<Range<usize>> {
         let line = self.line(line);
         let (name, value) = find_in_object(line, field)
             .or_else(|| find_field(&mut Pairs::of(line), field, 0))

@@ -10,7 +10,7 @@
 //! | play | `runner.rs` beside it | for each seed, an ordinary script in which `client.rs` writes throughout, played on a bare `Run` |
 //! | measure | `outages.rs` beside it | a `Trial`: the outages that this client saw, each with the step before it |
 //! | word | `playback/src/messages/failover` | a `Report`: the sentence, the tables and the curves |
-//! | draw | `view/src/drawing/curves.rs` | `Shape`s, for the page, SVG files and articles |
+//! | draw | `view-player/src/drawing/curves.rs` | `Shape`s, for the page, SVG files and articles |
 //!
 //! The callers share out the trials: `raft-lab` among threads, and the page among its search workers.
 //! `WorkingLeader` (`sim/src/play/working_leader.rs`) decides both the time without a leader and the needless

@@ -172,7 +172,7 @@ fn check_for_user_server(change: Change, settings: &Settings) -> Result<()> {
     let changed = change.values(settings);
     let mut ignored = Vec::new();
     for (setting, _) in &changed {
-        let needs_built_in_raft = view::user_code::is_reference_only(setting);
+        let needs_built_in_raft = view_player::user_code::is_reference_only(setting);
         if needs_built_in_raft {
             ignored.push(setting.name);
         }

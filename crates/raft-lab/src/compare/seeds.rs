@@ -16,7 +16,7 @@ use scenario::{Language, Scenario};
 use sim::Duration;
 use std::io::{self, Write};
 use std::process::ExitCode;
-use view::choice::Theme;
+use view_player::choice::Theme;
 
 /// Plays the failover trials, and prints them in the format that the options choose.
 pub(super) fn report(args: &Compare, scenario: &Scenario, options: Options) -> Result<ExitCode> {

@@ -595,13 +595,13 @@ fn run_has_the_sentence_and_the_remedies_of_the_page() {
     {
         let text = format!("raft-scenario 1\nat 500ms {fault}\nend 2345ms\n");
         let link = lab(&["link", "-", "--at", "2345ms"], &text).1;
-        let mut store = view::store::Store::open(
+        let store = view::Lab::open(
             "",
             link.trim(),
             scenario::Language::ENGLISH,
-            view::choice::Theme::Light,
+            view_player::choice::Theme::Light,
         );
-        let page = view::Page::of(&mut store, false).headline.expect("a sentence");
+        let page = view::Page::of(&store, false).headline.expect("a sentence");
 
         let summary = lab(&["run", "-"], &text).1;
         assert!(

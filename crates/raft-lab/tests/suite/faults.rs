@@ -2,14 +2,14 @@
 
 use crate::verdicts::on;
 use raft::NodeId;
-use view::Page;
-use view::choice::{Theme, Tool};
 use view::msg::Msg;
-use view::panel::Headline;
-use view::stage::{StageSize, captioned};
-use view::store::Store;
 use view::tools::Content;
-use view::words::Language;
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::choice::{Theme, Tool};
+use view_player::panel::Headline;
+use view_player::stage::{StageSize, captioned};
+use view_player::words::Language;
 
 /// The actions that cause a fault of S2, and the word that names it.
 const SERVER_FAULTS: [(&str, &str); 11] = [
@@ -44,14 +44,14 @@ fn lines(actions: &str) -> String {
 }
 
 /// The page at the end of a run, with the Status of S2.
-pub(crate) fn at_end(lines: &str) -> Store {
+pub(crate) fn at_end(lines: &str) -> Lab {
     let text = format!("raft-scenario 1\n{lines}");
-    let mut store = Store::open("", &text, Language::ENGLISH, Theme::Light);
-    store.dispatch(Msg::Seek(scenario::parse(&text).expect("a scenario").end));
-    while store.is_seeking() {
-        store.dispatch(Msg::Tick(0.0));
+    let mut store = Lab::open("", &text, Language::ENGLISH, Theme::Light);
+    store.dispatch(PlayerMsg::Seek(scenario::parse(&text).expect("a scenario").end));
+    while store.player().is_seeking() {
+        store.dispatch(PlayerMsg::Tick(0.0));
     }
-    store.dispatch(Msg::Select(NodeId::new(2).expect("a server")));
+    store.dispatch(PlayerMsg::Select(NodeId::new(2).expect("a server")));
     store.dispatch(Msg::OpenTool(Tool::Status));
     store
 }
@@ -73,15 +73,15 @@ pub(crate) fn rows(lines: &str, name: &str) -> Vec<String> {
 /// The text about S2 in each view.
 fn server_views(actions: &str) -> [(&'static str, String); 5] {
     let store = at_end(&lines(actions));
-    let frame = Page::of_one_run(&store);
-    let (scene, _) = captioned(&store, StageSize::small(5));
-    let server = &frame.run.cluster.servers[1];
+    let frame = Page::of(&store, false);
+    let (scene, _) = captioned(store.player(), StageSize::small(5));
+    let server = &frame.run.as_ref().unwrap().cluster.servers[1];
     let ring = format!("{} {}", server.role_name(Language::ENGLISH), server.faults.join(", "));
     [
         ("ring", ring.to_lowercase()),
         ("stage", scene.describe(&scene.stage.servers[1])),
         ("status", status(&frame, "health")),
-        ("sentence", Headline::of(&store).detail),
+        ("sentence", Headline::of(store.player()).detail),
         ("run", rows(&lines(actions), "S2").concat()),
     ]
 }
@@ -89,15 +89,15 @@ fn server_views(actions: &str) -> [(&'static str, String); 5] {
 /// The text about the network in each view but the sentence. A line that marks a fault counts as its name.
 fn network_views(actions: &str) -> [(&'static str, String); 4] {
     let store = at_end(&lines(actions));
-    let frame = Page::of_one_run(&store);
-    let network = Page::of(&mut store.clone(), false).run.cluster.network.clone();
+    let frame = Page::of(&store, false);
+    let network = Page::of(&store.clone(), false).run.as_ref().unwrap().cluster.network.clone();
     let mut ring = network.map(|(_, labels)| labels).unwrap_or_default();
-    ring.extend(frame.run.cluster.groups.iter().map(|_| "partition".to_owned()));
-    for link in &frame.run.cluster.links {
+    ring.extend(frame.run.as_ref().unwrap().cluster.groups.iter().map(|_| "partition".to_owned()));
+    for link in &frame.run.as_ref().unwrap().cluster.links {
         ring.push(if link.cut == (false, false) { link.label.clone() } else { "cut".to_owned() });
     }
 
-    let (scene, _) = captioned(&store, StageSize::small(5));
+    let (scene, _) = captioned(store.player(), StageSize::small(5));
     let links = scene.links.clone();
     let mut stage: Vec<String> = links.lines.into_iter().filter_map(|line| line.fault).collect();
     stage.extend(links.legend.into_iter().flatten());
@@ -131,7 +131,7 @@ fn every_view_names_the_fault_that_the_network_has_and_no_other() {
                 assert_eq!(text.contains(word), word == expected, "{actions}, {view}: {text}");
             }
         }
-        let sentence = Headline::of(&at_end(&lines(actions))).detail;
+        let sentence = Headline::of(at_end(&lines(actions)).player()).detail;
         assert!(sentence.contains(phrase), "{actions}: {sentence}");
     }
 }
@@ -177,10 +177,10 @@ fn a_leader_is_called_cut_off_only_if_the_network_alone_keeps_it_from_a_majority
 #[test]
 fn status_counts_an_election_that_follows_a_pre_vote() {
     let text = "raft-scenario 1\nraft pre-vote on\nat 0us timeout S2\n";
-    let mut store = Store::open("", text, Language::ENGLISH, Theme::Light);
-    store.dispatch(Msg::Seek(sim::Time::ms(140)));
+    let mut store = Lab::open("", text, Language::ENGLISH, Theme::Light);
+    store.dispatch(PlayerMsg::Seek(sim::Time::ms(140)));
     store.dispatch(Msg::OpenTool(Tool::Status));
-    let frame = Page::of_one_run(&store);
+    let frame = Page::of(&store, false);
     assert_eq!(["elections started", "elections won"].map(|row| status(&frame, row)), ["1", "1"]);
 }
 

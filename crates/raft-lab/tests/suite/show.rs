@@ -8,13 +8,13 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use view::Page;
-use view::choice::Theme;
 use view::msg::Msg;
-use view::panel::Motion;
-use view::store::Store;
 use view::tools::ImportMsg;
-use view::words::Language;
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::choice::Theme;
+use view_player::panel::Motion;
+use view_player::words::Language;
 
 fn runs_in(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in std::fs::read_dir(folder).unwrap() {
@@ -113,8 +113,8 @@ fn a_log_is_explained_with_its_lines() {
 
 /// The cluster as the panels show it: roles and terms, votes, logs and indexes.
 fn shown(page: &Page) -> Vec<String> {
-    let server = |(server, row): (&view::panel::ServerView, &view::panel::LogRow)| {
-        let entry = |cell: &view::panel::Cell| {
+    let server = |(server, row): (&view_player::panel::ServerView, &view_player::panel::LogRow)| {
+        let entry = |cell: &view_player::panel::Cell| {
             format!("{}@{}{}", cell.label, cell.term, if cell.is_committed { "!" } else { "" })
         };
         let log: Vec<String> = row.cells.iter().flatten().map(entry).collect();
@@ -124,7 +124,15 @@ fn shown(page: &Page) -> Vec<String> {
             server.id, server.role, server.term, server.voted_for
         )
     };
-    page.run.cluster.servers.iter().zip(&page.run.logs.table.rows).map(server).collect()
+    page.run
+        .as_ref()
+        .unwrap()
+        .cluster
+        .servers
+        .iter()
+        .zip(&page.run.as_ref().unwrap().logs.panel.table.rows)
+        .map(server)
+        .collect()
 }
 
 /// Our own runs are exported, and opened again as the log of any cluster.
@@ -140,20 +148,20 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
     ];
     for (lesson, has_same_messages) in RUNS {
         let (_, trace, _) = lab(&["trace", "--json", &format!("lesson/{lesson}")], "");
-        let open = |run: &str| Store::open("", run, Language::ENGLISH, Theme::System);
-        let (mut run, mut log) = (open(&format!("lesson/{lesson}")), open(""));
+        let open = |run: &str| Lab::open("", run, Language::ENGLISH, Theme::System);
+        let (mut run, mut log) = (open(&format!("lesson/{lesson};lab")), open(""));
         log.dispatch(Msg::Import(ImportMsg::Open("run.jsonl".to_owned(), trace)));
         for ms in (100..=1_000).step_by(100) {
             for store in [&mut run, &mut log] {
-                store.dispatch(Msg::Seek(Time::ms(ms)));
+                store.dispatch(PlayerMsg::Seek(Time::ms(ms)));
             }
-            let (ours, theirs) = (shown(&Page::of_one_run(&run)), shown(&Page::of_one_run(&log)));
+            let (ours, theirs) = (shown(&Page::of(&run, false)), shown(&Page::of(&log, false)));
             assert_eq!(theirs, ours, "{lesson} at {ms} ms");
             if !has_same_messages {
                 continue;
             }
-            let kinds = |store: &Store| -> Vec<_> {
-                let messages = Motion::of(store).messages.into_iter();
+            let kinds = |store: &Lab| -> Vec<_> {
+                let messages = Motion::of(store.player()).messages.into_iter();
                 messages.map(|it| (it.id.from, it.id.to, it.kind, it.term)).collect()
             };
             let (mut ours, mut theirs) = (kinds(&run), kinds(&log));

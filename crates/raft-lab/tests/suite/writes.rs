@@ -40,7 +40,7 @@ fn every_view_says_when_a_write_was_acknowledged_and_why_it_was_lost() {
             rows(&lines, "write")
         );
 
-        let request = Page::of_one_run(&at_end(&lines)).run.client.requests[0].clone();
+        let request = Page::of(&at_end(&lines), false).run.unwrap().client.requests[0].clone();
         assert_eq!(request.outcome, "acknowledged, then lost");
         assert!(request.hint.iter().any(tells_it), "{cause}: {request:?}");
 
@@ -68,7 +68,7 @@ fn a_write_returns_with_the_servers_that_a_recovery_left_behind() {
     assert!(story(&lines).contains(&"S1 brought x = 1 back.".to_owned()), "{:#?}", story(&lines));
     assert!(!rows(&lines, "write").concat().contains("lost"));
     assert_eq!(
-        Page::of_one_run(&at_end(&lines)).run.client.requests[0].outcome,
+        Page::of(&at_end(&lines), false).run.unwrap().client.requests[0].outcome,
         "acknowledged in one history"
     );
 }

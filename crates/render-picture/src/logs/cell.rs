@@ -1,9 +1,9 @@
 //! One cell of the log table.
 
-use view::drawing::{
+use view_player::drawing::{
     COMMAND_PADDING, COMMAND_SIZE, CellDrawing, CellMark, Colour, Font, GAP, Mark, Pointer, Shape,
 };
-use view::geometry::{Anchor, Point, Rect, path};
+use view_player::geometry::{Anchor, Point, Rect, path};
 
 const FONT: Font = Font::new(COMMAND_SIZE).code();
 

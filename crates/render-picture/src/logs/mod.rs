@@ -5,11 +5,11 @@ mod cell;
 use crate::Picture;
 use crate::svg_writer::{SvgWriter, lines, shortened};
 use sim::RoleKind;
-use view::drawing::{
+use view_player::drawing::{
     COMMAND_PADDING, CellMark, Colour, Font, GAP, LANE_HEIGHT, LaneDrawing, LogsDrawing, Mark,
     RowDrawing, Shape, SideColumn, SideValue,
 };
-use view::geometry::{Anchor, Point, Rect, Size};
+use view_player::geometry::{Anchor, Point, Rect, Size};
 
 const CELL_HEIGHT: f64 = 26.0;
 const HEAD: f64 = 24.0;

@@ -15,7 +15,7 @@ use sim::{ClientOperation, Command, Mark, Marker, MessageKind, PastEdit, Time};
 use std::collections::BTreeSet;
 use std::fmt;
 use std::fmt::Write as _;
-use view::store::Store;
+use view_player::Player;
 
 /// More than this no diagram shows so that anyone could read it.
 const MAX_LINES: usize = 200;
@@ -73,12 +73,17 @@ struct Line {
 ///
 /// # Errors
 /// That the run has not come so far, or that there would be too much to read.
-pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<String, MermaidError> {
-    let branch = store.timeline().branch();
-    let language = store.language();
+pub fn mermaid(
+    player: &Player,
+    from: Time,
+    until: Time,
+    all: bool,
+) -> Result<String, MermaidError> {
+    let branch = player.timeline().branch();
+    let language = player.language;
     // Nothing happens after the last step in manual mode, so any later end includes that step.
     let has_played_all = branch.script().actions.last().is_none_or(|it| it.at <= branch.end());
-    let is_over = has_played_all && store.playback().is_manual_at(branch.end());
+    let is_over = has_played_all && player.playback.is_manual_at(branch.end());
     if branch.end() < until && !is_over {
         return Err(MermaidError::NotPlayed { end: branch.end() });
     }
@@ -91,7 +96,7 @@ pub fn mermaid(store: &Store, from: Time, until: Time, all: bool) -> Result<Stri
     for marker in history.non_commits(history.notable_before(from)..history.notable_before(until)) {
         lines.extend(note(marker, history.edits(), servers, language));
     }
-    lines.extend(replies(store, from, until));
+    lines.extend(replies(player, from, until));
     if lines.len() > MAX_LINES {
         return Err(MermaidError::TooLong { lines: lines.len() });
     }
@@ -159,9 +164,9 @@ fn arrow(message: &Sent, language: Language) -> Line {
 }
 
 /// The answers to reads, each as a note at its server.
-fn replies(store: &Store, from: Time, until: Time) -> Vec<Line> {
-    let mut narrator = Narrator::of_run(store.timeline(), store.language());
-    narrator.story = store.timeline().branch().history().story(u64::MAX);
+fn replies(player: &Player, from: Time, until: Time) -> Vec<Line> {
+    let mut narrator = Narrator::of_run(player.timeline(), player.language);
+    narrator.story = player.timeline().branch().history().story(u64::MAX);
 
     let mut lines = Vec::new();
     let events = (0..).map_while(|position| Some((position, narrator.story.event(position)?)));

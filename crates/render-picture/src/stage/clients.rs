@@ -4,11 +4,11 @@ use super::label::Label;
 use super::layout::{MARGIN, StageLayout, em};
 use crate::palette::Palette;
 use crate::svg_writer::SvgWriter;
-use view::geometry::{Point, Round, translate};
-use view::panel::RequestState;
-use view::shapes::CLIENT;
-use view::stage::measures::figure::CLIENTS_HEIGHT;
-use view::stage::{ClientCard, Clients};
+use view_player::geometry::shapes::CLIENT;
+use view_player::geometry::{Point, Round, translate};
+use view_player::panel::RequestState;
+use view_player::stage::measures::figure::CLIENTS_HEIGHT;
+use view_player::stage::{ClientCard, Clients};
 
 const CARD_HEIGHT: f64 = 36.0;
 /// The space between a card's border and its text.

@@ -2,8 +2,8 @@
 
 use crate::shape::CODE_FONTS;
 use crate::svg_writer::SvgWriter;
-use view::drawing::Font;
-use view::geometry::{Anchor, Point, Round, text_width};
+use view_player::drawing::Font;
+use view_player::geometry::{Anchor, Point, Round, text_width};
 
 /// The smallest font size.
 pub(super) const SMALLEST: f64 = 10.0;

@@ -3,9 +3,9 @@
 use super::label::Label;
 use super::layout::{MARGIN, StageLayout, em};
 use crate::svg_writer::SvgWriter;
-use view::geometry::{Point, Round, translate};
-use view::shapes::CROWN;
-use view::stage::{Lane, Members, Stage, StageServer, measures};
+use view_player::geometry::shapes::CROWN;
+use view_player::geometry::{Point, Round, translate};
+use view_player::stage::{Lane, Members, Stage, StageServer, measures};
 
 /// The rectangle of a lane, with its left edge at `x`.
 fn band(lane: Lane, x: f64, fill: &str, layout: StageLayout) -> String {

@@ -1,9 +1,9 @@
 //! The measures of the stage in pixels, for a picture of one width.
 
 use raft::NodeId;
-use view::geometry::Point;
-use view::stage::measures::{Layout, figure};
-use view::stage::{Lane, Scene, Stage, StageServer, StageSize, measures};
+use view_player::geometry::Point;
+use view_player::stage::measures::{Layout, figure};
+use view_player::stage::{Lane, Scene, Stage, StageServer, StageSize, measures};
 
 /// The font size.
 pub(super) const EM: f64 = figure::EM as f64;

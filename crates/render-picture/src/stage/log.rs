@@ -4,9 +4,9 @@ use super::label::{Label, SMALLEST};
 use super::layout::{MARGIN, StageLayout, em};
 use crate::svg_writer::{SvgWriter, lines};
 use raft::{Index, Term};
-use view::geometry::{Anchor, Point, Round, translate};
-use view::stage::measures::LEGEND_HEIGHT;
-use view::stage::{Cluster, EntryMark, EntryView, Lane, Scene, StageServer};
+use view_player::geometry::{Anchor, Point, Round, translate};
+use view_player::stage::measures::LEGEND_HEIGHT;
+use view_player::stage::{Cluster, EntryMark, EntryView, Lane, Scene, StageServer};
 
 /// The log of one server, which is drawn row by row.
 pub(super) struct Log {

@@ -17,9 +17,9 @@ use crate::cluster::{FLIGHTS, TIMERS};
 use crate::svg_writer::{SvgWriter, lines};
 use label::{Label, SMALLEST};
 use layout::{MARGIN, em};
-use view::geometry::Point;
-use view::stage::{Scene, StageMark, StageSize, captioned, marks, measures};
-use view::store::Store;
+use view_player::Player;
+use view_player::geometry::Point;
+use view_player::stage::{Scene, StageMark, StageSize, captioned, marks, measures};
 
 /// The stage at one moment, with its sentence.
 #[derive(Clone, Debug)]
@@ -31,9 +31,9 @@ pub(crate) struct StageAt {
 }
 
 impl StageAt {
-    pub(crate) fn of(store: &Store, plan: StageSize) -> Self {
-        let (scene, sentence) = captioned(store, plan);
-        Self { scene, sentence, has_task: store.attempt().is_some() }
+    pub(crate) fn of(player: &Player, plan: StageSize) -> Self {
+        let (scene, sentence) = captioned(player, plan);
+        Self { scene, sentence, has_task: player.stage.turn().is_some() }
     }
 
     /// The places in a picture of this width, below its title and its sentence.

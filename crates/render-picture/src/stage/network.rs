@@ -4,8 +4,8 @@ use super::label::Label;
 use super::layout::{StageLayout, em};
 use crate::cluster::message_icon;
 use crate::svg_writer::{SvgWriter, lines};
-use view::geometry::{Point, Round, path, translate};
-use view::stage::{Flight, FlightMark, Lane, LinkLine};
+use view_player::geometry::{Point, Round, path, translate};
+use view_player::stage::{Flight, FlightMark, Lane, LinkLine};
 
 /// Draws a partition right of so many columns.
 pub(super) fn border(svg: &mut SvgWriter, columns: usize, layout: StageLayout, opacity: &str) {

@@ -5,12 +5,12 @@ use super::layout::{StageLayout, em};
 use super::log::Log;
 use crate::svg_writer::{SvgWriter, lines};
 use sim::RoleKind;
-use view::geometry::{Point, Round, path, translate};
-use view::shapes::CROWN;
-use view::stage::measures::{
+use view_player::geometry::shapes::CROWN;
+use view_player::geometry::{Point, Round, path, translate};
+use view_player::stage::measures::{
     CROWN_TRANSFORM, SMALL_STAGE_TERM_SIZE, TERM_BASELINE, name_baseline, vote_box_left,
 };
-use view::stage::{Lane, RingKind, Scene, ServerMark, StageServer, measures};
+use view_player::stage::{Lane, RingKind, Scene, ServerMark, StageServer, measures};
 
 /// The radius of a server's timer, in the square of 100 in which the server is drawn.
 pub(crate) const TIMER_RADIUS: f64 = 47.0;

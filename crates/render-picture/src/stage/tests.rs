@@ -3,17 +3,17 @@ use crate::palette::Palette;
 use raft::{Index, NodeId, Term};
 use scenario::Language;
 use sim::{MessageId, MessageKind, RoleKind};
-use view::choice::Theme;
-use view::panel::{MovingMessage, RequestState};
-use view::stage::{
+use view_player::choice::Theme;
+use view_player::panel::{MovingMessage, RequestState};
+use view_player::stage::{
     Button, ButtonKind, ButtonPosition, ClientCard, Clients, Cluster, EntryView, Lane, LinkLine,
     Members, RingKind,
 };
 
 /// A leader, a candidate and a follower with one entry each, and one message.
 fn scene() -> Scene {
-    let store = Store::open("", "servers=3", Language::ENGLISH, Theme::Light);
-    let mut scene = Scene::of(store.playback(), StageSize::small(3), Language::ENGLISH);
+    let player = Player::open("servers=3", Language::ENGLISH, Default::default());
+    let mut scene = Scene::of(&player.playback, StageSize::small(3), Language::ENGLISH);
     let roles = [
         (RoleKind::Leader, Lane::Leader),
         (RoleKind::Candidate, Lane::Candidate),

@@ -4,11 +4,12 @@
 use render_picture::{AnimationRange, Captions, FigurePictures, Picture, Speed, open};
 use roxmltree::{Document, Node};
 use sim::Time;
-use view::EmbedMoment;
-use view::choice::{DialogKind, Panel, Tab, Theme};
+use view::DialogKind;
 use view::msg::Msg;
 use view::tools::{Dialog, ShareMsg};
-use view::words::Language;
+use view_player::choice::{Panel, Tab, Theme};
+use view_player::words::Language;
+use view_player::{EmbedMoment, PlayerMsg};
 
 const PANELS: [Panel; 3] = [Panel::Cluster, Panel::Tab(Tab::Roles), Panel::Tab(Tab::Logs)];
 /// The time for which the last moment stays, in seconds.
@@ -122,14 +123,21 @@ fn every_picture_of_a_shared_figure_ends_with_its_preview() {
         "raft-scenario 1\nservers 3\nat 400ms put x 1\nat 600ms crash leader\nat 600ms crash S3\n";
     for toggled in [Panel::Tab(Tab::Roles), Panel::Stage, Panel::Timeline, Panel::Tab(Tab::Why)] {
         // The figure ends between the two crashes.
-        let mut lab = open(run, Some(Time::ms(600)), Language::ENGLISH).unwrap();
-        lab.dispatch(Msg::StepBack);
+        let mut lab = view::Lab::open("", run, Language::ENGLISH, Theme::Light);
+        lab.dispatch(PlayerMsg::Seek(Time::ms(600)));
+        lab.dispatch(PlayerMsg::StepBack);
         lab.dispatch(Msg::OpenDialog(DialogKind::Share));
         lab.dispatch(Msg::Share(ShareMsg::TogglePanel(toggled)));
-        let dialog = view::Page::of(&mut lab, false).dialog.unwrap();
+        let dialog = view::Page::of(&lab, false).dialog.unwrap();
         let Dialog::Share(view) = &*dialog else { panic!("{dialog:?}") };
 
-        let pictures = FigurePictures::new(&view.figure, &lab, Theme::Light, Captions::Story);
+        let pictures = FigurePictures::new(
+            &view.figure.panels,
+            view.figure.range(),
+            Theme::Light,
+            Captions::Story,
+            |panels| view.figure.open(&lab, panels),
+        );
         let preview = texts(&pictures.still(), 0.0);
         let words = preview.join(" ");
         assert!(words.contains("No server leads"), "{preview:?}");
@@ -179,7 +187,8 @@ fn the_stage_is_drawn_with_its_sentence_still_and_moving() {
     let store =
         render_picture::open("lesson/cut-off-leader", Some(at), scenario::Language::ENGLISH)
             .unwrap();
-    let (picture, stage) = (Picture::default(), view::stage::StageSize::of(&store.scenario()));
+    let (picture, stage) =
+        (Picture::default(), view_player::stage::StageSize::of(&store.scenario()));
     let still = picture.draw_on(&store, stage).unwrap();
     assert!(still.contains(">x = 9 is on S3, S4 and S5") && still.contains(">Candidate<"));
     assert_eq!(still.matches(">x = 9<").count(), 3);
@@ -192,7 +201,7 @@ fn an_animated_stage_has_the_names_of_its_lanes_and_the_word_for_a_refusal() {
     let text = "scenario/raft-scenario 1\nservers 3\nseed 7\nnetwork latency 10ms\nat 0ms timeout S1\n\
         at 0ms timeout S2\nat 15ms\nnote S2 has voted for itself.\n";
     let store = open(text, Some(Time::ms(19)), Language::ENGLISH).unwrap();
-    let stage = view::stage::StageSize::of(&store.scenario());
+    let stage = view_player::stage::StageSize::of(&store.scenario());
     let still = picture().draw_on(&store, stage).unwrap();
     let svg = picture().play_on(&store, passage(0, 40), stage).unwrap();
     let moving = svg.split("raft-moves\">").nth(1).unwrap();

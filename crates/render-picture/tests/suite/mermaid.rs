@@ -5,7 +5,7 @@
 use render_picture::{MermaidError, mermaid, open};
 use sim::Time;
 use std::collections::BTreeSet;
-use view::words::Language;
+use view_player::words::Language;
 
 fn diagram(lines: &str, from: u64, until: u64, all: bool) -> Result<String, MermaidError> {
     let text = format!("raft-scenario 1\n{lines}");

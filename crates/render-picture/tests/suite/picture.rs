@@ -3,8 +3,8 @@
 use render_picture::{Picture, UnsupportedPanel, open};
 use sim::Time;
 use view::Page;
-use view::choice::{Panel, Tab, Theme, Tool};
-use view::words::Language;
+use view_player::choice::{Panel, Tab, Theme, Tool};
+use view_player::words::Language;
 
 const ALL: [Panel; 5] = [
     Panel::Cluster,
@@ -88,9 +88,9 @@ fn what_is_wrong_with_servers_links_and_disks_is_in_it() {
     let store = open(text, Some(Time::ms(700)), Language::ENGLISH);
     let store = store.unwrap_or_else(|why| panic!("{why}"));
     let svg = Picture { panels: vec![Panel::Cluster], ..Picture::default() }.draw(&store).unwrap();
-    let frame = Page::of_one_run(&store);
+    let cluster = store.cluster(None);
     let text = texts(&svg);
-    for server in &frame.run.cluster.servers {
+    for server in &cluster.servers {
         for random_fault in &server.faults {
             assert!(
                 text.iter().any(|it| it.contains(random_fault.as_str())),
@@ -225,7 +225,7 @@ fn a_picture_has_the_story_and_the_forecast_of_its_player() {
     let unstable = "raft-scenario 1\nheartbeat 400ms";
     let store = open(unstable, Some(Time::ms(2_000)), Language::ENGLISH).unwrap();
     let stage = Picture { panels: vec![Panel::Cluster], ..picture };
-    let svg = stage.draw_on(&store, Some(view::stage::StageSize::small(5))).unwrap();
+    let svg = stage.draw_on(&store, Some(view_player::stage::StageSize::small(5))).unwrap();
     assert!(svg.contains("Unstable: leaders"));
 }
 
@@ -234,10 +234,10 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
     let run =
         "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 300ms crash S2\nat 300ms crash S3\n";
     let store = open(run, Some(Time::ms(400)), Language::ENGLISH).unwrap();
-    let state = view::panel::Headline::of(&store).sentence;
+    let state = view_player::panel::Headline::of(&store).sentence;
     let passage = render_picture::AnimationRange {
         from: Time::ms(400),
-        until: view::EmbedMoment::at(Time::ms(450)),
+        until: view_player::EmbedMoment::at(Time::ms(450)),
         speed: render_picture::Speed::Slowdown(10.0),
     };
     let picture = Picture { panels: vec![Panel::Cluster], ..Picture::default() };
@@ -252,7 +252,10 @@ fn every_kind_of_picture_describes_the_state_and_not_the_last_record() {
     for svg in [
         picture.draw(&store).unwrap(),
         picture.play(&store, passage).unwrap(),
-        render_picture::responsive_svg(&store, options),
+        render_picture::responsive_svg(
+            &view_figure::Figure::around(store.clone(), "", "", Default::default()),
+            options,
+        ),
     ] {
         let document = roxmltree::Document::parse(&svg).unwrap();
         let description = document.descendants().find(|node| node.tag_name().name() == "desc");

@@ -9,7 +9,7 @@ use crate::texts::Texts;
 use scenario::lessons::heading_of;
 use scenario::{Language, lessons};
 use std::path::{Path, PathBuf};
-use view::MISTAKES;
+use view_player::MISTAKES;
 
 /// The articles without a lesson: one before the lessons, and one after them, which the mistakes follow.
 pub(super) const OVERVIEW: &str = "how-raft-works";

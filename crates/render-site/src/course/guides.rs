@@ -4,8 +4,8 @@ use super::mistakes;
 use super::site::HOME;
 use crate::texts::Texts;
 use maud::{Html, html};
-use view::MISTAKES;
-use view::puzzle::{Address, LEVELS};
+use view_figure::puzzle::{Address, LEVELS};
+use view_player::MISTAKES;
 
 /// The key of each link's text, its address, and the articles that have it.
 const GUIDES: [(&str, &str, &[&str]); 4] = [

@@ -6,7 +6,7 @@ use crate::texts::Texts;
 use maud::{Html, html};
 use pulldown_cmark::HeadingLevel;
 use scenario::{Language, text};
-use view::Section;
+use view_player::Section;
 
 /// The place of a page in the website.
 pub(super) struct Header<'a> {

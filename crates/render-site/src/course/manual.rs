@@ -12,7 +12,7 @@ use crate::{Outcome, files, render};
 use maud::{Html, html};
 use pulldown_cmark::{Event, Tag, TagEnd};
 use std::path::Path;
-use view::Section;
+use view_player::Section;
 
 /// The way from a page to the playground.
 const HOME: &str = "../";

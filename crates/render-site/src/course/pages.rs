@@ -10,7 +10,7 @@ use crate::render::{Context, document};
 use crate::{Outcome, render};
 use maud::{Html, html};
 use scenario::{Language, lessons};
-use view::Section;
+use view_player::Section;
 
 /// The writer of one edition's pages.
 pub(super) struct Pages<'a> {
@@ -287,18 +287,18 @@ mod tests {
         let options = ["start", "from", "end", "speed"]
             .map(|name| attribute(name).map(|it| format!("&{name}={it}")));
         let query: String = options.into_iter().flatten().collect();
-        let embed = view::embed::EmbedOptions::of(&format!("embed{query}")).unwrap();
-        let mut store =
-            view::store::Store::embedded("", attribute("src").unwrap(), embed, Language::ENGLISH);
-        crate::lesson::finish_seek(&mut store);
+        let embed = view_figure::embed::EmbedOptions::of(&format!("embed{query}")).unwrap();
+        let mut figure =
+            view_figure::Figure::open("", attribute("src").unwrap(), embed, Language::ENGLISH);
+        crate::lesson::finish_figure_seek(&mut figure);
 
-        store.dispatch(view::msg::Msg::PlayOrPause);
+        figure.dispatch(view_player::PlayerMsg::PlayOrPause);
         let mut ms = 0;
-        while store.is_moving() && ms < 20_000 {
-            store.dispatch(view::msg::Msg::Tick(20.0));
+        while figure.player().is_moving() && ms < 20_000 {
+            figure.dispatch(view_player::PlayerMsg::Tick(20.0));
             ms += 20;
         }
-        assert_eq!(Some(&*store.timeline().now().to_string()), attribute("end"), "{tag}");
+        assert_eq!(Some(&*figure.player().timeline().now().to_string()), attribute("end"), "{tag}");
         ms
     }
 

@@ -4,9 +4,9 @@ use crate::Outcome;
 use crate::lesson::Lesson;
 use render_picture::{BareStage, Fonts, Palette, png_with_fonts};
 use scenario::Language;
-use view::choice::Theme;
-use view::stage::Scene;
-use view::stage::measures::figure::WIDE;
+use view_player::choice::Theme;
+use view_player::stage::Scene;
+use view_player::stage::measures::figure::WIDE;
 
 pub(crate) const WIDTH: u32 = 1_200;
 pub(crate) const HEIGHT: u32 = 630;

@@ -9,7 +9,7 @@ use pulldown_cmark::{Event, TagEnd};
 use raft::Rule;
 use scenario::Language;
 use serde_json::{Value, json};
-use view::{MISTAKES, Section};
+use view_player::{MISTAKES, Section};
 
 /// The sections of an edition, and those of the manual, which is English in all.
 pub(super) fn index(edition: &Edition, manual: &Manual) -> String {

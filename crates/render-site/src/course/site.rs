@@ -62,7 +62,8 @@ impl Site {
     /// The files that the playground needs for a lesson in this language.
     pub(crate) fn player_files(&self, language: Language) -> Vec<&str> {
         let loader = format!("{}-loader", language.code());
-        let expected = ["player", "lessons", language.code(), &loader];
+        let expected =
+            ["figure", "figure-styles", "lab", "page-styles", "lessons", language.code(), &loader];
         let mut files = Vec::new();
         for tag in self.page.split('<') {
             let downloads = tag.split_once("data-download=\"").and_then(|it| it.1.split_once('"'));
@@ -118,7 +119,7 @@ mod tests {
     use crate::course::catalog::Catalog;
 
     const PAGE: &str = "<html lang=\"en\"><meta name=\"twitter:card\" content=\"summary\"/>\
-        <link href=\"./a.css\"><meta data-download=\"import player\" content=\"./p.wasm\">\
+        <link href=\"./a.css\"><meta data-download=\"import lab\" content=\"./p.wasm\">\
         <meta data-download=\"tools\" content=\"./t.wasm\"><meta data-download=\"ko\" content=\"./ko.txt\">\
         <a href=\"#lesson/why-consensus\">Read</a><script src=\"./loader.js\" data-wasm=\"./m.wasm\">";
 

@@ -162,7 +162,7 @@ fn ending(lesson: &Lesson, context: Context<'_>) -> Html {
     let texts = context.texts;
     let language = texts.language;
     let lab = format!("{};lab", lesson.step_address(lesson.step_count()));
-    let exercise = lesson.name().and_then(view::user_code::exercise_after);
+    let exercise = lesson.name().and_then(view_player::user_code::exercise_after);
     let has_initial_logs = !lesson.scenario.script.settings.start.is_empty();
     html! {
         section.try {

@@ -5,17 +5,16 @@
 use super::context::Context;
 use super::{clip, runs};
 use crate::Outcome;
-use crate::lesson::finish_seek;
+use crate::lesson::finish_figure_seek;
 use maud::{Html, html};
 use raft::Rule;
 use render_embed::percent_encode;
 use render_picture::{FIGURE_CLASS, FigureImages};
 use scenario::{Claim, Language, Scenario, Text, corpus};
 use sim::Time;
-use view::choice::Panel;
-use view::embed::EmbedOptions;
-use view::store::Store;
-use view::tools::figure_options;
+use view_figure::embed::EmbedOptions;
+use view_figure::figure_options;
+use view_player::choice::Panel;
 
 /// A run, at the moment of its harm.
 struct Counterexample {
@@ -61,7 +60,7 @@ pub(crate) fn files(rule: Rule, language: Language) -> Outcome<[(String, String)
 }
 
 fn paths(rule: Rule) -> [String; 2] {
-    ["wide", "narrow"].map(|layout| format!("{}/{}.{layout}.svg", view::MISTAKES, rule.id()))
+    ["wide", "narrow"].map(|layout| format!("{}/{}.{layout}.svg", view_player::MISTAKES, rule.id()))
 }
 
 impl Counterexample {
@@ -80,12 +79,14 @@ impl Counterexample {
         let embed =
             EmbedOptions::of(&options).ok_or(format!("expected options, found {options}"))?;
         let fragment = format!("scenario/{}", percent_encode(&scenario::print(&scenario)));
-        let mut store = Store::embedded("", &fragment, embed, language);
-        finish_seek(&mut store);
+        let mut figure = view_figure::Figure::open("", &fragment, embed, language);
+        finish_figure_seek(&mut figure);
 
-        let link =
-            store.link().map_err(|_| format!("the run without {} has no link", rule.id()))?;
-        Ok(Self { title, link, from, end, images: FigureImages::of(&store) })
+        let link = figure
+            .player()
+            .link()
+            .map_err(|_| format!("the run without {} has no link", rule.id()))?;
+        Ok(Self { title, link, from, end, images: FigureImages::of(&figure) })
     }
 }
 

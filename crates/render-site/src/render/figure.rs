@@ -13,11 +13,11 @@ use scenario::text;
 use scenario::typography::colon;
 use sim::Time;
 use std::ops::Range;
-use view::choice::Panel;
-use view::panel::PinsPanel;
-use view::stage::measures::figure::{NARROW, WIDE};
-use view::stage::{RunTab, Scene};
-use view::tools::figure_options;
+use view_figure::figure_options;
+use view_player::choice::Panel;
+use view_player::panel::PinsPanel;
+use view_player::stage::measures::figure::{NARROW, WIDE};
+use view_player::stage::{RunTab, Scene};
 
 /// The class of the element around the pictures.
 pub(super) const CLASS: &str = "stage";

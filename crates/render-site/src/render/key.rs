@@ -4,7 +4,7 @@ use crate::texts::Texts;
 use maud::{Html, html};
 use render_picture::message_symbol;
 use scenario::{rows, text};
-use view::stage::Scene;
+use view_player::stage::Scene;
 
 pub(super) fn key(scene: &Scene, texts: &Texts) -> Html {
     let language = texts.language;

@@ -4,14 +4,15 @@ use super::context::Context;
 use super::example::example;
 use super::{code, runs};
 use crate::article::{Text, decoded};
-use crate::{Outcome, files, lesson};
+use crate::{Outcome, files};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use maud::{Html, html};
 use pulldown_cmark::{Alignment, CodeBlockKind, Event, LinkType, Tag, TagEnd};
 use scenario::Language;
-use view::panel::Chrome;
-use view::puzzle::Address;
+use view_figure::puzzle::Address;
+use view_player::PlayerMsg;
+use view_player::choice::Theme;
 
 /// The start of a link to an address in the playground.
 const PLAYGROUND: &str = "playground:";
@@ -116,15 +117,21 @@ fn destination(link: &str, context: Context<'_>) -> Outcome<String> {
 
 /// Checks that the playground opens a fragment without a complaint.
 fn check_address(fragment: &str) -> Outcome {
-    let mut exercises =
-        view::user_code::LESSONS.into_iter().filter_map(view::user_code::exercise_after);
+    let mut exercises = view_player::user_code::LESSONS
+        .into_iter()
+        .filter_map(view_player::user_code::exercise_after);
     if exercises.any(|address| address.strip_prefix('#') == Some(fragment)) {
         return Ok(());
     }
     if Address::parse(fragment).is_some_and(|puzzle| puzzle.text(Language::ENGLISH).is_ok()) {
         return Ok(());
     }
-    match Chrome::of(&lesson::open(fragment, Language::ENGLISH)).notice {
+    let mut lab = view::Lab::open("", fragment, Language::ENGLISH, Theme::Light);
+    while lab.player().is_seeking() {
+        lab.dispatch(PlayerMsg::Tick(0.0));
+    }
+
+    match view::Page::of(&lab, false).chrome.notice {
         Some(_) => Err(format!(
             "{PLAYGROUND}{fragment}: expected an address that opens, such as lesson/old-entry;step.3"
         )),

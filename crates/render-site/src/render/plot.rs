@@ -9,8 +9,8 @@ use maud::{Html, html};
 use render_picture::{bare_plot, plot_description};
 use scenario::{Language, Scenario, UnrealProfile};
 use std::sync::{Arc, Mutex, PoisonError};
-use view::stage::measures::figure::{NARROW, WIDE};
 use view::tools::failover::{Options, Report, Study, obstacle_reason};
+use view_player::stage::measures::figure::{NARROW, WIDE};
 
 /// The studies so far. All languages of an article have the same, and each takes seconds in a development build.
 static STUDIES: Mutex<Vec<(Scenario, u32, Arc<Study>)>> = Mutex::new(Vec::new());

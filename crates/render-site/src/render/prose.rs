@@ -2,8 +2,8 @@
 
 use maud::{Html, html};
 use scenario::typography::{reading_length, sentence_end};
-use view::shapes::TERM_COLOURS;
-use view::stage::{Lane, Scene, server_names, with_no_break_spaces};
+use view_player::geometry::shapes::TERM_COLOURS;
+use view_player::stage::{Lane, Scene, server_names, with_no_break_spaces};
 
 /// The first sentence, and the rest with the space before it.
 pub(super) fn first_sentence(note: &str) -> (&str, &str) {

@@ -7,10 +7,10 @@ use crate::lesson::Lesson;
 use crate::{Outcome, lesson};
 use maud::{Html, html};
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
-use render_embed::{Figure, Source};
+use render_embed::{FigureSource, Source};
 use scenario::{Language, ViewOption};
 use std::path::Path;
-use view::msg::Msg;
+use view_player::PlayerMsg;
 
 /// The embed of a `raft` block that starts in this line, once its expectations have passed, and its link to Share.
 pub(super) fn embed(options: &str, text: &str, line: usize, context: Context<'_>) -> Outcome<Html> {
@@ -27,7 +27,7 @@ pub(super) fn embed(options: &str, text: &str, line: usize, context: Context<'_>
         read: &read,
     };
     let source = Source { attributes: &[], info: &format!("load=click speed=fit {options}"), text };
-    let mut figure = Figure::new(source, page).map_err(|errors| {
+    let mut figure = FigureSource::new(source, page).map_err(|errors| {
         let errors = errors.iter().map(|it| article.error(line + it.line, &it.message));
         errors.collect::<Vec<_>>().join("\n")
     })?;
@@ -77,8 +77,8 @@ pub(super) fn opening(file: &Path) -> Outcome<String> {
         return Ok(run.address);
     }
 
-    let mut store = lesson::open(&run.address, Language::ENGLISH);
-    store.dispatch(Msg::Seek(clip::opening(&run.scenario.script)));
-    lesson::finish_seek(&mut store);
-    Ok(store.link().unwrap_or(run.address))
+    let mut player = lesson::open(&run.address, Language::ENGLISH);
+    player.dispatch(PlayerMsg::Seek(clip::opening(&run.scenario.script)));
+    lesson::finish_seek(&mut player);
+    Ok(player.link().unwrap_or(run.address))
 }

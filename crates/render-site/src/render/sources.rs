@@ -2,7 +2,7 @@
 
 use crate::texts::Texts;
 use maud::{Html, html};
-use view::sources;
+use view_player::sources;
 
 /// The address of each source, by the start of its name in a `see` line.
 const SOURCES: [(&str, &str); 10] = [

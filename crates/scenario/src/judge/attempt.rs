@@ -2,12 +2,12 @@
 //!
 //! `Attempt` plays a click's whole turn ahead, judges the goal after every record, and the wrong choices at its
 //! end. `raft-lab check` tries all short sequences of clicks with it (`Solutions`). An embed keeps one, and lets
-//! its timeline catch up (`view/src/update/figure.rs`).
+//! its timeline catch up (`view-figure/src/frame/turns.rs`).
 //!
 //! The buttons are HTML outside the iframe, so they work before the player has loaded and keep the focus.
 //! `render-embed/src/task.rs` renders them, and `web/element/task.js`, which `embed.js` loads on demand, updates them from
 //! the `task` event. A task's link and its author's preview draw them in the page instead, from a `TaskPlayer`
-//! (`view/src/task.rs`).
+//! (`view-figure/src/task.rs`).
 //!
 //! At any click rate, the run equals the plain scenario of its clicks (`view/tests/suite/figures.rs`).
 //!

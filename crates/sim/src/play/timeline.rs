@@ -14,6 +14,7 @@ use crate::records::record::Record;
 use crate::time::Time;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The number of lost messages that may take the place of other recent records.
@@ -22,7 +23,8 @@ const MAX_RECENT_LOSSES: usize = 4;
 /// A script being played.
 #[derive(Clone, Debug)]
 pub struct Timeline {
-    branches: Vec<Branch>,
+    /// Copies share them until one changes, so a copy that is only looked at is cheap.
+    branches: Arc<Vec<Branch>>,
     pub(super) current: BranchId,
     pub(super) run: Run,
     pub(super) recent: VecDeque<Record>,
@@ -52,7 +54,7 @@ impl Timeline {
         let run = Run::new(&branch.script);
         let current = BranchId::default();
         Self {
-            branches: alloc::vec![branch],
+            branches: Arc::new(alloc::vec![branch]),
             current,
             run,
             recent: VecDeque::new(),
@@ -63,7 +65,7 @@ impl Timeline {
     /// Plays the next action or event, and adds its record to the branch. If nothing is due by `until`,
     /// it moves the clock there and returns none.
     fn advance(&mut self, until: Time) -> Option<&Record> {
-        let branch = &mut self.branches[self.current.0];
+        let branch = &mut Arc::make_mut(&mut self.branches)[self.current.0];
         let was_manual = self.run.world().settings().manual;
         let held_before = self.run.world().cluster.queue.messages.held_count();
         let stepped = self.run.step(&branch.script, until).is_some();
@@ -125,7 +127,7 @@ impl Timeline {
 
         for _ in 0..max {
             if record <= self.record() || self.advance(time).is_none() {
-                let branch = &mut self.branches[self.current.0];
+                let branch = &mut Arc::make_mut(&mut self.branches)[self.current.0];
                 self.run.wait(&branch.script, time);
                 branch.end = branch.end.max(self.run.world().now());
                 return true;

@@ -4,10 +4,7 @@
 //! read, and none is skipped.
 
 use super::caption::{Caption, Suggestion};
-use crate::stage::{has, saved};
 use crate::state::undo_history::MAX_CHANGES;
-use crate::text::reading_time;
-use crate::text::words::Language;
 use playback::{ObservedCluster, ObservedServer, Playback, Visit};
 use raft::{LogPosition, NodeId, NodeSet, Term};
 use scenario::typography::join;
@@ -17,6 +14,10 @@ use sim::{
     Action, ClientAction, Command, Duration, LinkAction, RoleKind, Script, ServerAction, Target,
     Time, World,
 };
+use view_player::reading_time;
+use view_player::stage::has;
+use view_player::stage::saved;
+use view_player::words::Language;
 
 /// A cluster with its story.
 #[derive(Clone, Debug)]
@@ -341,7 +342,7 @@ impl LiveCluster {
             Caption::Leaderless => text(key!("scene.waits"), &[]),
             Caption::Campaigning(server) => {
                 let votes = shown.servers.iter().find(|it| it.id == server);
-                let votes = votes.map_or(0, crate::stage::votes);
+                let votes = votes.map_or(0, view_player::stage::votes);
                 let asks = text(key!("scene.campaigns"), &[("server", &server), ("votes", &votes)]);
                 let mut others = shown.servers.iter().filter(|it| it.id != server);
                 match others.find(|it| it.role == RoleKind::Candidate) {

@@ -7,16 +7,16 @@ mod live;
 mod questions;
 mod view;
 
-pub use crate::stage::{Button, ButtonKind, ButtonPosition};
 pub use view::{FirstScreenView, QuestionButton};
+pub use view_player::stage::{Button, ButtonKind, ButtonPosition};
 
-use crate::state::choice::Theme;
-use crate::text::words::Language;
 use live::LiveCluster;
 use playback::{Playback, Visit};
 use questions::{GuidedRun, QUESTIONS};
 use raft::NodeId;
 use sim::{Action, ClientAction, Command, Script, Target, Time, TimedAction};
+use view_player::choice::Theme;
+use view_player::words::Language;
 
 /// The fragment of the address.
 pub const ADDRESS: &str = "start";

@@ -4,10 +4,10 @@ use super::caption::Suggestion;
 use super::live::LiveCluster;
 use super::questions::{CUT, LESSONS, Passage, QUESTIONS};
 use super::{FirstScreen, OpenQuestion, QuestionRun};
-use crate::stage::{Button, ButtonKind, ButtonPosition, Scene, Stage};
-use crate::state::choice::Theme;
-use crate::text::words::{Language, parts};
 use scenario::{key, text};
+use view_player::choice::Theme;
+use view_player::stage::{Button, ButtonKind, ButtonPosition, Scene, Stage};
+use view_player::words::{Language, parts};
 
 /// The first screen at a moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -112,7 +112,7 @@ impl FirstScreenView {
         let place = if is_of_cut { ButtonPosition::Cut(CUT) } else { place };
         let is_faulty = open_question
             .is_some_and(|open| open.is_over && matches!(open.run, QuestionRun::Free(_)));
-        let address = is_faulty.then(|| format!("#{}", crate::site::PUZZLES));
+        let address = is_faulty.then(|| format!("#{}", view_player::PUZZLES));
         let is_free = live.is_some() && !open_question.is_some_and(|open| open.is_over);
         Self {
             language,

@@ -2,12 +2,12 @@
 
 use super::runs::{SavedRuns, Storage, without_undo};
 use super::version::{Version, has_table_text, is_same_work, text_of};
-use crate::state::choice::Tool;
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::state::work::Edit;
 use playback::{Playback, SavedView, Visit};
 use scenario::limits::MAX_BYTES;
 use sim::Script;
+use view_player::choice::Tool;
 
 /// The relation of one tab to the saved runs.
 #[derive(Clone, Debug, Default)]
@@ -127,21 +127,21 @@ impl State {
 
 impl RunKeeper {
     /// Saves the effect of the store's last message. Every message that may add a step needs its own call.
-    pub fn follow(&mut self, store: &mut Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
-        self.apply(store, runs, now);
-        store.work.edit = Edit::default();
+    pub fn follow(&mut self, lab: &mut Lab, runs: &mut SavedRuns<impl Storage>, now: u64) {
+        self.apply(lab, runs, now);
+        lab.work.edit = Edit::default();
     }
 
     /// The same for a page that is about to end, and can no longer change its own state.
-    pub fn follow_last(&self, store: &Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
-        self.clone().apply(store, runs, now);
+    pub fn follow_last(&self, lab: &Lab, runs: &mut SavedRuns<impl Storage>, now: u64) {
+        self.clone().apply(lab, runs, now);
     }
 
-    fn apply(&mut self, store: &Store, runs: &mut SavedRuns<impl Storage>, now: u64) {
-        let mut edit = store.work.edit;
-        let run = store.work.identity.run;
-        let mut visit = self.storable(store);
-        let mut has_work = store.has_work();
+    fn apply(&mut self, lab: &Lab, runs: &mut SavedRuns<impl Storage>, now: u64) {
+        let mut edit = lab.work.edit;
+        let run = lab.work.identity.run;
+        let mut visit = self.storable(lab);
+        let mut has_work = lab.has_work();
 
         // Of a run that no visit holds, only the text is stored, and never in the place of the run.
         if !visit.is_restorable() {
@@ -160,7 +160,7 @@ impl RunKeeper {
         }
 
         let is_due = (has_work || has_input(&visit))
-            && visit.draft != Some(scenario::template(store.language));
+            && visit.draft != Some(scenario::template(lab.player.language));
         let transition = self.state.transition(edit, &visit, is_due);
 
         // Another tab may have changed or deleted this tab's version.
@@ -223,17 +223,17 @@ impl RunKeeper {
     }
 
     /// The lab's visit, without what no version keeps.
-    fn storable(&mut self, store: &Store) -> Visit {
-        let mut visit = store.visit();
+    fn storable(&mut self, lab: &Lab) -> Visit {
+        let mut visit = lab.visit();
         // Each of these is a version already.
         visit.old_drafts.clear();
-        if !store.editor.as_ref().is_some_and(|editor| editor.is_edited()) {
+        if !lab.editor.as_ref().is_some_and(|editor| editor.is_edited()) {
             visit.table = None;
         }
 
         // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
         let has_long_draft = visit.draft.take_if(|text| text.len() > MAX_BYTES).is_some();
-        self.is_too_long = has_long_draft || store.has_work() && !visit.has_run();
+        self.is_too_long = has_long_draft || lab.has_work() && !visit.has_run();
         visit
     }
 }

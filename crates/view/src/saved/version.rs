@@ -1,10 +1,10 @@
 //! One stored state of a run, and its name in the list.
 
-use crate::state::choice::Tool;
 use playback::Visit;
 use scenario::{Language, Scenario, link, text};
 use serde::{Deserialize, Serialize};
 use sim::{Script, TimedAction};
+use view_player::choice::Tool;
 
 /// The maximum number of characters in a name.
 const MAX_NAME: usize = 60;

@@ -1,6 +1,21 @@
 //! The open dialog.
 
-use crate::state::choice::DialogKind;
+/// The dialog to open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DialogKind {
+    /// The controls that have no room in a phone's bar.
+    Menu,
+    /// The lessons.
+    Lessons,
+    /// The link.
+    Share,
+    /// A text that the browser refused to copy.
+    CopyFallback,
+    /// The keys.
+    Help,
+    /// The branches.
+    Branches,
+}
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dialogs {

@@ -1,6 +1,6 @@
 //! The area in which tools open.
 
-use crate::state::choice::Tool;
+use view_player::choice::Tool;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Drawer {

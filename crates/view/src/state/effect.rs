@@ -1,13 +1,13 @@
-//! The output of [`Store::dispatch`](crate::store::Store::dispatch): the work that only a browser can do.
+//! The output of [`Lab::dispatch`](crate::state::lab::Lab::dispatch): the work that only a browser can do.
 
-use super::stage::Screen;
-use crate::state::choice::{FocusTarget, Theme};
 use crate::state::course_progress::CourseProgress;
 use crate::state::undo_history::HistoryStep;
-use crate::text::words::Language;
 use crate::tools::compare::trials::worker::TrialTask;
 use crate::tools::find::finder::FindTask;
 use crate::tools::find::question::worker::SearchTask;
+use view_player::choice::{FocusTarget, Theme};
+use view_player::stage::Screen;
+use view_player::words::Language;
 
 /// Something that the browser must do after a message.
 #[derive(Clone, Debug, PartialEq, Eq)]

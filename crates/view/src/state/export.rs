@@ -1,26 +1,22 @@
 //! The run as a link or a scenario, including a table of logs that is being edited.
 
-use super::store::Store;
-use crate::text::words::Language;
+use super::lab::Lab;
 use crate::tools::table::state::Editor;
 use playback::{OpenRequest, Playback};
 use scenario::link::LinkError;
 use scenario::{Moment, Scenario};
 use sim::{Script, Settings, Sites};
+use view_player::words::Language;
 
-impl Store {
+impl Lab {
     /// The link to this moment, as a fragment.
     ///
     /// # Errors
     /// What of it no link can hold.
     pub fn link(&self) -> Result<String, LinkError> {
-        if let Some(run) = self.edited_run() {
-            return run.link();
-        }
-        let timeline = self.timeline();
-        match self.code() {
-            Some(code) => code.link(timeline.branch().script(), Some(timeline.world())),
-            None => self.playback.link(),
+        match self.edited_run() {
+            Some(run) => run.link(),
+            None => self.player.link(),
         }
     }
 
@@ -29,7 +25,7 @@ impl Store {
     pub fn scenario(&self) -> Scenario {
         match self.edited_run() {
             Some(run) => run.scenario(),
-            None => self.with_code(self.playback.scenario()),
+            None => self.player.scenario(),
         }
     }
 
@@ -37,7 +33,7 @@ impl Store {
     pub(crate) fn edited_script(&self) -> Option<Script> {
         let Editor { start, servers, .. } = **self.editor.as_ref()?;
         let mut settings =
-            Settings { start, servers, manual: true, ..*self.timeline().world().settings() };
+            Settings { start, servers, manual: true, ..*self.player.timeline().world().settings() };
         settings.revision = Settings::REVISION;
         settings.raft.paxos = false;
         if settings.sites.servers() != settings.all_servers() {

@@ -1,11 +1,6 @@
 //! The state that Undo, Back and a reload restore, as typed values, and its form in a [`Visit`].
 
-use super::choice::Tab;
-use super::selection::Selection;
-use super::stage::Screen;
-use super::window::Window;
 use super::work::Identity;
-use crate::tools::story::state::Moment;
 use crate::tools::table::state::Editor;
 use playback::failover::Bracket;
 use playback::{Address, Opened, RunState, SavedView, Visit};
@@ -14,6 +9,10 @@ use scenario::Pin;
 use sim::{Action, BranchId, Duration, Time};
 use std::cell::OnceCell;
 use std::rc::Rc;
+use view_player::choice::Tab;
+use view_player::stage::Screen;
+use view_player::tools::Moment;
+use view_player::{Selection, Window};
 
 /// The maximum size of the changes that survive a reload. Browsers limit the size of a history entry.
 const MAX_SAVED_BYTES: usize = 50_000;

@@ -1,36 +1,14 @@
-//! The page's state, its messages, and the types of both.
+//! The lab's state, its messages, and the types of both.
 
-pub mod choice;
-pub mod console;
 pub mod course_progress;
-pub(crate) mod details;
 pub(crate) mod dialogs;
 pub(crate) mod drawer;
 pub(crate) mod effect;
-pub mod embed;
-pub(crate) mod embedded;
 pub(crate) mod export;
-pub(crate) mod figure;
-pub(crate) mod groups;
-pub(crate) mod headline;
+pub(crate) mod lab;
 pub(crate) mod lab_state;
-pub(crate) mod layout;
-pub(crate) mod lost_write;
-pub(crate) mod moment;
 pub mod msg;
-pub(crate) mod msg_class;
-pub(crate) mod notice;
-pub(crate) mod player;
-pub(crate) mod request;
-pub(crate) mod selection;
-pub(crate) mod shown;
 pub(crate) mod stage;
-pub(crate) mod stage_size;
-pub mod store;
 pub(crate) mod tool_id;
 pub(crate) mod undo_history;
-pub mod user_code;
-pub(crate) mod view_options;
-pub(crate) mod window;
 pub(crate) mod work;
-pub(crate) mod writes;

@@ -1,21 +1,10 @@
-//! The choice between the stage and the lab.
+//! The choice between the stage and the panels.
 
-use super::stage_size::StageSize;
 use scenario::GlossaryTerm;
+use view_player::stage::{ExplainedWord, Screen};
+use view_player::{Player, Surroundings};
 
-/// The place in which a lesson is shown.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Screen {
-    /// All panels.
-    #[default]
-    Lab,
-    /// One picture, with the text beside it.
-    Stage,
-    /// The same for a projector.
-    Present,
-}
-
-/// The state of the stage.
+/// The state of the lesson view.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct StageState {
     pub(crate) screen: Screen,
@@ -23,14 +12,29 @@ pub(crate) struct StageState {
     pub(crate) presents_lab: bool,
     /// True if the presentation began in the scenario editor, to which its end returns.
     pub(crate) presents_draft: bool,
-    /// The size for the run; none if the stage cannot show it.
-    pub(crate) size: Option<StageSize>,
-    /// True if the lesson needs a lane for candidates.
-    pub(crate) has_candidate_lane: bool,
-    /// The position of the note whose picture an article's player sets in motion.
-    pub(crate) figure: Option<usize>,
-    /// The word that is explained, and the number of the note at which it was clicked.
-    pub(crate) word: Option<(GlossaryTerm, usize)>,
+    /// The word that is explained.
+    pub(crate) word: Option<ExplainedWord>,
     /// The number of the note whose open question a presenter has tried to pass once.
     pub(crate) waited_at: Option<usize>,
+}
+
+/// Explains a word in the place of the player's note, or closes that explanation.
+pub(crate) fn toggle_word(
+    explained: &mut Option<ExplainedWord>,
+    word: GlossaryTerm,
+    player: &Player,
+) {
+    let asked = player.playback.lesson().map(|lesson| (word, lesson.note_index));
+    *explained = if *explained == asked { None } else { asked };
+}
+
+/// The panels that a screen has. `has_drawer` is true if a tool covers Why.
+pub(crate) fn surroundings(screen: Screen, has_drawer: bool) -> Surroundings {
+    let has_panels = screen == Screen::Lab;
+    Surroundings {
+        has_why: has_panels,
+        has_logs: has_panels,
+        has_room_for_story: !has_drawer,
+        ..Surroundings::default()
+    }
 }

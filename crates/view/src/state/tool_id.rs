@@ -1,13 +1,12 @@
-//! The names of the tools, and of their downloads.
+//! The names of the lab's tools, and of their downloads.
 
-/// A tool. Each has a folder of this name.
+use view_player::ToolGroup;
+
+/// A tool. Each has a folder or a file of this name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ToolId {
-    Card,
-    Forecast,
-    Story,
-    Algorithm,
-    Violation,
+    Dialog,
+    Walkthrough,
     Settings,
     Scenario,
     Compare,
@@ -21,26 +20,22 @@ pub(crate) enum ToolId {
 
 /// A group of tools that the page downloads together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ToolGroup {
-    /// The parts of the player that its first frame does not need.
-    Card,
-    /// The handlers in Why.
-    Algorithm,
-    /// The explanation of a violation.
-    Violation,
-    /// The tools of the drawer and the dialogs, apart from the log import.
+pub enum Download {
+    /// Tools of the player.
+    Player(ToolGroup),
+    /// The small dialogs, the timeline's overview and the walkthrough.
+    Dialogs,
+    /// The tools of the drawer and the large dialogs, apart from the log import.
     Tools,
     /// The log import.
     Import,
 }
 
 impl ToolId {
-    pub(crate) fn group(self) -> ToolGroup {
+    pub(crate) const fn download(self) -> Download {
         match self {
-            Self::Card | Self::Forecast | Self::Story => ToolGroup::Card,
-            Self::Algorithm => ToolGroup::Algorithm,
-            Self::Violation => ToolGroup::Violation,
-            Self::Import => ToolGroup::Import,
+            Self::Dialog | Self::Walkthrough => Download::Dialogs,
+            Self::Import => Download::Import,
             Self::Settings
             | Self::Scenario
             | Self::Compare
@@ -48,7 +43,7 @@ impl ToolId {
             | Self::Find
             | Self::Table
             | Self::Share
-            | Self::Course => ToolGroup::Tools,
+            | Self::Course => Download::Tools,
         }
     }
 }

@@ -20,8 +20,6 @@ pub(crate) struct UndoHistory {
     pub(crate) label: ChangeLabel,
     /// The branches that the current message has replaced.
     pub(crate) replaced: Rc<Vec<Branch>>,
-    /// Grows whenever the run is changed or replaced.
-    pub(crate) revision: u64,
     /// The state before the last [`HistoryStep::Push`], until the page has written it into the entry that it leaves.
     pub(crate) left: Option<Box<PendingVisit>>,
     /// The view whose opening added the current entry to the browser's history, if that is all that the entry adds.
@@ -47,6 +45,11 @@ pub(crate) enum TypedField {
 }
 
 impl UndoHistory {
+    /// True if more could not be stored than the user has dismissed.
+    pub(crate) const fn has_new_unsaved(&self) -> bool {
+        self.unsaved > self.dismissed_unsaved
+    }
+
     /// Adds a change that Undo reverses. It gets the branches that have just been replaced.
     pub(crate) fn push(&mut self, step: Rc<Step>) {
         push(&mut self.changes, Change { step, played: core::mem::take(&mut self.replaced) });

@@ -1,11 +1,11 @@
 //! Dialogs in front of the page.
 
 use super::course::view::Course;
-use super::model::ToolModel;
 use super::share::view::ShareView;
-use crate::panel::keys;
-use crate::state::choice::DialogKind;
-use crate::state::store::Store;
+use crate::state::dialogs::DialogKind;
+use crate::state::lab::{Handler, Lab};
+use std::rc::Rc;
+use view_player::panel::{BranchView, keys};
 
 /// A dialog.
 #[derive(Clone, Debug, PartialEq)]
@@ -13,26 +13,32 @@ pub enum Dialog {
     /// The lessons.
     Lessons(Box<Course>),
     /// The link to this moment.
-    Share(ToolModel<ShareView>),
+    Share(Rc<ShareView>),
     /// A text that the browser refused to copy.
     CopyFallback(String),
     /// The keys with their effects.
     Help(Vec<(&'static str, String)>),
     /// The branches.
-    Branches,
+    Branches(Vec<BranchView>),
     /// The controls that have no room in a phone's bar.
     Menu,
 }
 
 impl Dialog {
-    /// The open dialog, unless it belongs to another tool than the card, which brings the small ones.
-    pub(crate) fn of(store: &Store) -> Option<Self> {
-        Some(match store.dialogs.open? {
+    /// The open dialog, unless it belongs to another tool.
+    pub(crate) fn of(lab: &Lab) -> Option<Self> {
+        Some(match lab.dialogs.open? {
             DialogKind::Lessons | DialogKind::Share => return None,
-            DialogKind::CopyFallback => Self::CopyFallback(store.dialogs.refused.clone()),
-            DialogKind::Help => Self::Help(keys::help(store.language)),
-            DialogKind::Branches => Self::Branches,
+            DialogKind::CopyFallback => Self::CopyFallback(lab.dialogs.refused.clone()),
+            DialogKind::Help => Self::Help(keys::help(lab.player.language)),
+            DialogKind::Branches => Self::Branches(BranchView::all(&lab.player)),
             DialogKind::Menu => Self::Menu,
         })
     }
 }
+
+/// The small dialogs. They have no messages of their own.
+#[derive(Debug)]
+pub(super) struct SmallDialogs;
+
+impl Handler for SmallDialogs {}

@@ -5,16 +5,16 @@ use super::compare::view::CompareView;
 use super::find::question::model::Answers;
 use super::find::view::FindView;
 use super::import::view::ImportView;
-use super::model::ToolModel;
 use super::scenario::view::ScenarioView;
 use super::settings::network::NetworkView;
 use super::settings::rules::RulesView;
 use super::settings::sites::SitesView;
 use super::settings::view::SettingsView;
 use super::status::view::StatusView;
-use crate::state::choice::Tool;
-use crate::state::store::Store;
-use crate::state::user_code;
+use crate::state::lab::Lab;
+use std::rc::Rc;
+use view_player::choice::Tool;
+use view_player::user_code;
 
 /// The open drawer.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,7 +24,7 @@ pub struct DrawerPanel {
     /// True if the drawer is widened.
     pub is_wide: bool,
     /// The contents.
-    pub content: ToolModel<Content>,
+    pub content: Rc<Content>,
     /// The tools that its tabs can open.
     pub offered: &'static [Tool],
     /// True if its contents can only be read.
@@ -32,23 +32,13 @@ pub struct DrawerPanel {
 }
 
 impl DrawerPanel {
-    pub(crate) fn of(store: &Store, content: Option<ToolModel<Content>>) -> Option<Self> {
-        let tool = store.shown_tool()?;
-        let content = content?;
-        let offered = if store.embedded.is_some() {
-            &[]
-        } else if store.code().is_some() {
-            user_code::TOOLS
-        } else {
-            Tool::IN_BAR
-        };
-
+    pub(crate) fn of(lab: &Lab, content: Option<Content>) -> Option<Self> {
         Some(Self {
-            tool,
-            is_wide: store.drawer.is_wide,
-            content,
-            offered,
-            is_readonly: store.embedded.as_ref().is_some_and(|it| it.embed.is_readonly),
+            tool: lab.shown_tool()?,
+            is_wide: lab.drawer.is_wide,
+            content: Rc::new(content?),
+            offered: if lab.player.code().is_some() { user_code::TOOLS } else { Tool::IN_BAR },
+            is_readonly: false,
         })
     }
 }

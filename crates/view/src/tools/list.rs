@@ -1,84 +1,87 @@
-//! The list of tools, by download.
+//! The list of the lab's tools, by download.
 
-use super::views::{Viewer, Viewers};
-use super::{
-    algorithm, card, compare, course, find, forecast, import, scenario, settings, share, status,
-    story, table, violation,
-};
-use crate::state::store::{Handler, Toolbox};
+use super::dialog::{Dialog, SmallDialogs};
+use super::views::{Viewer, Viewers, Views};
+use super::{compare, course, find, import, scenario, settings, share, status, table, walkthrough};
+use crate::state::lab::{Handler, Lab, Toolboxes};
+use crate::state::tool_id::ToolId;
 
 /// Some tools, in the two parts that a page installs.
 #[derive(Clone, Debug, Default)]
 pub struct ToolSet {
-    /// The handlers of their messages, for the store.
-    pub toolbox: Toolbox,
+    /// The handlers of their messages, for the lab.
+    pub toolbox: Toolboxes,
     /// The functions that compute their view models, for the page.
     pub viewers: Viewers,
 }
 
+impl From<view_player::tools::ToolSet> for ToolSet {
+    fn from(tools: view_player::tools::ToolSet) -> Self {
+        let mut set = Self::default();
+        set.toolbox.player = tools.toolbox;
+        set.viewers.player = tools.viewers;
+        set
+    }
+}
+
 impl ToolSet {
-    /// All tools.
+    /// All tools, with those of the player.
     #[must_use]
     pub fn all() -> Self {
-        let mut all = Self::tools();
-        for group in [Self::card(), Self::algorithm(), Self::violation(), Self::import()] {
-            all.toolbox.installed.extend(group.toolbox.installed);
-            all.viewers.extend(group.viewers);
+        let mut all = Self::from(view_player::tools::ToolSet::all());
+        for group in [Self::tools(), Self::dialogs(), Self::import()] {
+            all.extend(group);
         }
         all
     }
 
-    /// The group [`Card`](crate::ToolGroup::Card).
+    /// Adds further tools.
+    pub fn extend(&mut self, more: Self) {
+        self.toolbox.player.extend(more.toolbox.player);
+        self.toolbox.lab.extend(more.toolbox.lab);
+        self.viewers.extend(more.viewers);
+    }
+
+    /// The download [`Dialogs`](crate::Download::Dialogs).
     #[must_use]
-    pub fn card() -> Self {
+    pub fn dialogs() -> Self {
         let mut set = Self::default();
-        set.add(&card::Card, card::add_view);
-        set.add(&story::Story, story::add_view);
-        set.toolbox.installed.push(&forecast::Forecaster);
+        set.add(ToolId::Dialog, &SmallDialogs, add_small_dialog);
+        set.toolbox.lab.add(ToolId::Walkthrough, &walkthrough::Guide);
         set
     }
 
-    /// The group [`Algorithm`](crate::ToolGroup::Algorithm).
-    #[must_use]
-    pub fn algorithm() -> Self {
-        let mut set = Self::default();
-        set.add(&algorithm::Algorithm, algorithm::add_view);
-        set
-    }
-
-    /// The group [`Violation`](crate::ToolGroup::Violation).
-    #[must_use]
-    pub fn violation() -> Self {
-        let mut set = Self::default();
-        set.add(&violation::Violation, violation::add_view);
-        set
-    }
-
-    /// The group [`Tools`](crate::ToolGroup::Tools).
+    /// The download [`Tools`](crate::Download::Tools).
     #[must_use]
     pub fn tools() -> Self {
         let mut set = Self::default();
-        set.add(&settings::Settings, settings::add_view);
-        set.add(&scenario::Scenario, scenario::add_view);
-        set.add(&compare::Compare, compare::add_view);
-        set.add(&status::Status, status::add_view);
-        set.add(&find::Find, find::add_view);
-        set.add(&table::Table, table::add_view);
-        set.add(&share::Share, share::add_view);
-        set.add(&course::Course, course::add_view);
+        set.add(ToolId::Settings, &settings::Settings, settings::add_view);
+        set.add(ToolId::Scenario, &scenario::Scenario, scenario::add_view);
+        set.add(ToolId::Compare, &compare::Compare, compare::add_view);
+        set.add(ToolId::Status, &status::Status, status::add_view);
+        set.add(ToolId::Find, &find::Find, find::add_view);
+        set.add(ToolId::Table, &table::Table, table::add_view);
+        set.add(ToolId::Share, &share::Share, share::add_view);
+        set.add(ToolId::Course, &course::Course, course::add_view);
         set
     }
 
-    /// The group [`Import`](crate::ToolGroup::Import).
+    /// The download [`Import`](crate::Download::Import).
     #[must_use]
     pub fn import() -> Self {
         let mut set = Self::default();
-        set.add(&import::Import, import::add_view);
+        set.add(ToolId::Import, &import::Import, import::add_view);
         set
     }
 
-    fn add(&mut self, handler: &'static dyn Handler, viewer: Viewer) {
-        self.toolbox.installed.push(handler);
-        self.viewers.0.push((handler.id(), viewer));
+    fn add(&mut self, id: ToolId, handler: &'static dyn Handler, viewer: Viewer) {
+        self.toolbox.lab.add(id, handler);
+        self.viewers.lab.push(viewer);
+    }
+}
+
+fn add_small_dialog(lab: &Lab, views: &mut Views) {
+    if let Some(dialog) = Dialog::of(lab) {
+        views.dialog = Some(dialog);
     }
 }

@@ -1,14 +1,14 @@
-//! The tools: everything that the first frame of a link, a lesson or an embed does not need.
+//! The lab's tools: the contents of the drawer and the dialogs, and the walkthrough.
 //!
-//! Each has a folder with its view model and, if it has any, its state, messages and update. The player may use a
-//! tool's `state.rs`, its `player.rs` and its types; it reaches the rest only through the tool's `Handler` and its
-//! function `add_view`. A large view model goes into a `ToolModel`, which keeps its code out of the player.
+//! Each has a folder with its view model and, if it has any, its state, messages and update. The lab may use a
+//! tool's `state.rs`, its `lab.rs` and its types; it reaches the rest only through the tool's `Handler` and its
+//! function `add_view`.
 //!
-//! The constructors of `Store` install all tools. The page starts with none: a message for an absent tool
-//! waits, `Store::missing_tools` names the download, and `Store::install` returns the waiting messages.
+//! The constructors of `Lab` install all tools. The page starts with none: a message for an absent tool
+//! waits, `Lab::missing_tools` names the download, and `Lab::install` returns the waiting messages.
 //!
-//! After `Store::defer_work`, a view model leaves out the forecast and the log editor's answers until
-//! `Store::resume_work` has computed them. `Handler::has_work` tells from the state whether any are missing.
+//! After `Lab::defer_work`, a view model leaves out the forecast and the log editor's answers until
+//! `Lab::resume_work` has computed them. `Handler::has_work` tells from the state whether any are missing.
 //!
 //! Invariant: deferred work ends in the same page (`view/tests/suite/deferred.rs`).
 //! Invariant: a tool that arrives late gives the same page, and one that never arrives loses no work
@@ -19,34 +19,21 @@
     reason = "a tool gets only its own messages; `update/handlers.rs` matches them all"
 )]
 
-pub(crate) mod algorithm;
-pub(crate) mod card;
 pub(crate) mod compare;
 pub(crate) mod course;
 pub(crate) mod dialog;
 pub(crate) mod drawer;
 pub(crate) mod find;
-pub(crate) mod forecast;
 pub(crate) mod import;
 pub(crate) mod list;
-mod model;
 pub(crate) mod scenario;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod status;
-pub(crate) mod story;
 pub(crate) mod table;
 pub(crate) mod views;
-pub(crate) mod violation;
+pub(crate) mod walkthrough;
 
-pub use algorithm::names::parse_line;
-pub use algorithm::state::{ALGORITHM, AlgorithmMsg, Purpose};
-pub use algorithm::view::{AlgorithmView, Highlight};
-pub use card::edit::{Editable, Editing};
-pub use card::groups::CardRow;
-pub use card::inspector::{Inspector, PeerView};
-pub use card::panel::CardPanel;
-pub use card::view::{CardView, Subject};
 pub use compare::state::CompareMsg;
 pub use compare::trials::deployment::Deployment;
 pub use compare::trials::state::TrialsMsg;
@@ -66,7 +53,6 @@ pub use find::view::{FindView, FoundView, StepsView};
 pub use import::state::{ImportMsg, LoadedFiles};
 pub use import::view::{ClusterRow, ImportView, LogReport};
 pub use list::ToolSet;
-pub use model::ToolModel;
 pub use scenario::state::ScenarioMsg;
 pub use scenario::task::TaskPreview;
 pub use scenario::view::{ErrorView, ScenarioView, State, VerdictView};
@@ -78,20 +64,16 @@ pub use settings::sites::{LAYOUTS, SiteInput, SitesView};
 pub use settings::state::{SettingsMsg, SiteField, SitesMsg};
 pub use settings::view::{GroupView, RowView, SettingsView};
 pub use share::exports::{Exports, PageFile, is_local};
-pub use share::figure::{Figure, FigureKind};
-pub use share::player::figure_options;
+pub use share::figure::{FigureKind, SharedFigure};
 pub use share::range::{Leadership, RangeView};
 pub use share::state::{Destination, ShareMsg};
 pub use share::view::ShareView;
 pub use status::metrics::{Layer, MetricsView, Plot, Series};
 pub use status::view::StatusView;
-pub use story::state::StoryMsg;
-pub use story::view::{StoryRow, StoryView};
 pub use table::state::{Claim, PRESETS, RowEdit, TableMsg};
 pub use table::view::{EditorRow, EditorView};
 pub use views::Viewers;
-pub use violation::state::ViolationMsg;
-pub use violation::view::ViolationView;
+pub use walkthrough::state::WalkthroughMsg;
 
 /// The failover times that Compare plots.
 pub mod failover {

@@ -1,22 +1,19 @@
 //! The additions to a shared link: the selection and the open panels. `LINK;S2;roles;rules` shows
 //! S2's fields, the role diagram, and the rules in the drawer.
 
-use crate::state::choice::{DialogKind, Tab, Tool};
-use crate::state::embed::panels;
+use crate::state::dialogs::DialogKind;
+use crate::state::lab::Lab;
 use crate::state::msg::Msg;
-use crate::state::notice::Notice;
-use crate::state::selection::Selection;
-use crate::state::stage::Screen;
-use crate::state::store::Store;
 use crate::state::tool_id::ToolId;
-use crate::state::view_options::{BETWEEN, NO_PINS, pin_options, with_options, with_value};
-use crate::tools::algorithm::state::{AlgorithmMsg, Purpose};
 use crate::tools::table::state::TableMsg;
-use playback::failover::Bracket;
 use scenario::link::LinkError;
 use scenario::{Pin, ViewOption};
+use view_figure::{fits_lesson_view, panels_of_option};
+use view_player::choice::{Tab, Tool};
+use view_player::stage::Screen;
+use view_player::{BETWEEN, Notice, Selection, pin_options, range_of, with_options, with_value};
 
-impl Store {
+impl Lab {
     /// The link to this moment, with the selection and the open panels.
     ///
     /// # Errors
@@ -27,8 +24,9 @@ impl Store {
 
     /// `lesson/NAME;step.3`, if the lesson view shows a later step of a built-in lesson as it was written.
     pub(super) fn step_address(&self) -> Option<String> {
-        let lesson = self.playback.lesson()?;
-        let is_as_written = self.playback.is_at_note() && self.playback.is_as_written();
+        let lesson = self.player.playback.lesson()?;
+        let is_as_written =
+            self.player.playback.is_at_note() && self.player.playback.is_as_written();
         if !is_as_written || lesson.note_index == 0 || self.screen() == Screen::Lab {
             return None;
         }
@@ -43,19 +41,19 @@ impl Store {
         }
         // Any option would open the lab in the place of the task.
         if self.is_task() {
-            return self.playback.first_fragment();
+            return self.player.playback.first_fragment();
         }
 
-        let mut words = pin_options(&self.playback);
+        let mut words = pin_options(&self.player.playback);
         if self.fits_stage() && self.shares_lab() {
             words.insert(0, ViewOption::Lab.name().to_owned());
         }
-        Some(with_options(self.playback.first_fragment()?, &words))
+        Some(with_options(self.player.playback.first_fragment()?, &words))
     }
 
     /// The same, if that is what is shared.
     pub(crate) fn shared_beginning(&self) -> Option<String> {
-        if self.shares_beginning() && self.code().is_none() {
+        if self.shares_beginning() && self.player.code().is_none() {
             self.link_to_beginning()
         } else {
             None
@@ -65,21 +63,22 @@ impl Store {
     /// True if a shared link leads to the beginning of the open lesson. Unless the user has chosen, it does only if
     /// that is on screen, or is a task that nobody has tried.
     pub(crate) fn shares_beginning(&self) -> bool {
-        let is_second_run = self.playback.pair().is_some_and(|pair| pair.is_changed);
-        let is_untried_task = self.is_task() && self.playback.is_as_written();
-        let has_attempt = !self.playback.is_as_written()
+        let is_second_run = self.player.playback.pair().is_some_and(|pair| pair.is_changed);
+        let is_untried_task = self.is_task() && self.player.playback.is_as_written();
+        let has_attempt = !self.player.playback.is_as_written()
             && self
+                .player
                 .playback
                 .lesson()
                 .is_some_and(|lesson| !lesson.scenario.lesson.goals.is_empty());
-        let is_shown = self.playback.is_at_first_note() && !is_second_run && !has_attempt;
+        let is_shown = self.player.playback.is_at_first_note() && !is_second_run && !has_attempt;
         self.share.is_from_start.unwrap_or(is_untried_task || is_shown)
     }
 
     /// True if the open scenario is a task with buttons, so that the link to its beginning opens the task's screen.
     pub(crate) fn is_task(&self) -> bool {
-        self.code().is_none()
-            && self.playback.lesson().is_some_and(|it| it.scenario.is_interactive())
+        self.player.code().is_none()
+            && self.player.playback.lesson().is_some_and(|it| it.scenario.is_interactive())
     }
 
     /// True if a shared link opens in the lab.
@@ -103,30 +102,34 @@ impl Store {
                 with_value(ViewOption::Edit, format!("{id}.{index}"))
             }];
         }
-        let is_second_run = self.playback.pair().is_some_and(|pair| pair.is_changed);
+        let is_second_run = self.player.playback.pair().is_some_and(|pair| pair.is_changed);
         let run_word =
             if is_second_run { Some(ViewOption::SecondRun.name().to_owned()) } else { None };
         if !self.shares_lab() {
-            return pin_options(&self.playback).into_iter().chain(run_word).collect();
+            return pin_options(&self.player.playback).into_iter().chain(run_word).collect();
         }
-        let selected = match self.selected.selection {
+        let selected = match self.player.selected.selection {
             Some(Selection::Server(id)) => Some(id.to_string()),
             Some(Selection::Link(one, other)) => Some(format!("{one}-{other}")),
             Some(Selection::Site(position)) => {
                 Some(with_value(ViewOption::Selection, position + 1))
             }
             Some(Selection::Message(id)) => {
-                self.playback.is_manual().then(|| Pin::Message(id).option())
+                self.player.playback.is_manual().then(|| Pin::Message(id).option())
             }
             None => None,
         };
-        let first = if self.playback.lesson().is_some() { Tab::Lesson } else { self.first_tab() };
-        let tab = (self.tab() != first
-            && !(self.playback.is_manual() && self.playback.is_at_note()))
-        .then(|| self.tab().id().to_owned());
+        let first = if self.player.playback.lesson().is_some() {
+            Tab::Lesson
+        } else {
+            self.player.first_tab()
+        };
+        let tab = (self.player.tab() != first
+            && !(self.player.playback.is_manual() && self.player.playback.is_at_note()))
+        .then(|| self.player.tab().id().to_owned());
         // The text of a lesson has its answers.
         let shows_lesson =
-            |tool: &Tool| *tool == Tool::Scenario && self.playback.lesson().is_some();
+            |tool: &Tool| *tool == Tool::Scenario && self.player.playback.lesson().is_some();
         // The words of a question open its tool.
         let tool = self
             .drawer
@@ -136,20 +139,20 @@ impl Store {
             .map(|tool| tool.id().to_owned());
 
         // The algorithm's word opens Why.
-        let algorithm = self.algorithm_option();
+        let algorithm = self.player.algorithm_option();
         let tab = if algorithm.is_some() { None } else { tab };
         let mut words: Vec<String> =
             selected.into_iter().chain(algorithm).chain(tab).chain(tool).collect();
-        let has_other_screen = self.fits_stage() || self.is_task() || self.code().is_some();
+        let has_other_screen = self.fits_stage() || self.is_task() || self.player.code().is_some();
         if words.is_empty() && has_other_screen {
             words.push(ViewOption::Lab.name().to_owned());
         }
-        if let Some((id, index)) = self.queried_entry {
+        if let Some((id, index)) = self.player.queried_entry {
             words.push(with_value(ViewOption::Entry, format!("{id}.{index}")));
         }
         words.extend(self.search_option());
         words.extend(self.trial_options());
-        words.extend(pin_options(&self.playback));
+        words.extend(pin_options(&self.player.playback));
         words.extend(run_word);
         words
     }
@@ -157,63 +160,28 @@ impl Store {
     /// Shows the panels and selections that the words name. Unknown words are reported. Without
     /// words a lesson is on the stage.
     pub fn show_options(&mut self, words: &[String]) {
-        let fits_stage = |word: &String| {
-            use ViewOption::{Panels, Pin, Range, SecondRun, Share, Step};
-            let options = [Pin, Step, SecondRun, Panels, Range, Share];
-            options.iter().any(|option| option.matches(word))
-        };
-        if words.iter().all(fits_stage) {
+        if words.iter().all(|word| fits_lesson_view(word)) {
             self.enter(Screen::Stage);
         }
         self.show_trial_options(words);
-        self.stage.figure = None;
+        self.player.show_options(words);
 
-        // A step brings its own pins, so those of the address are set last.
-        let mut pins = None;
         for word in words {
-            if self.show_option(word, &mut pins).is_none() {
-                self.notices.show(Notice::BadViewOption(word.clone()));
+            if let Some((option, value)) = ViewOption::of(word)
+                && self.show_option(word, option, value).is_none()
+            {
+                self.player.notices.show(Notice::BadViewOption(word.clone()));
             }
         }
-        if let Some(pins) = pins {
-            self.playback.set_pins(pins);
-        }
+        self.update_surroundings();
     }
 
-    /// Applies one option, or adds it to the pins. None if the word is no option, or names what the run lacks.
-    fn show_option(&mut self, word: &str, pins: &mut Option<Vec<Pin>>) -> Option<()> {
-        let (option, value) = ViewOption::of(word)?;
-        let servers = self.timeline().world().all_servers();
-        let is_embedded = self.embedded.is_some();
-
+    /// Applies an option that concerns the lab. None if it names what the run lacks.
+    fn show_option(&mut self, word: &str, option: ViewOption, value: &str) -> Option<()> {
         match option {
-            // These decide the screen and the study, which `show_options` has done.
-            ViewOption::Lab | ViewOption::Study => {}
-            ViewOption::Edit | ViewOption::Entry | ViewOption::Search if is_embedded => {}
-            ViewOption::Panels | ViewOption::Range | ViewOption::Share if is_embedded => {}
-            ViewOption::Lessons if is_embedded => return None,
-
-            ViewOption::Selection => self.selected.select(self.named(word)?),
-            ViewOption::Message => {
-                let Pin::Message(id) = Pin::of_option(word, servers)? else { return None };
-                self.preview(id);
-            }
-            ViewOption::Tab => {
-                self.show_panel(Tab::ALL.iter().copied().find(|tab| tab.id() == word)?);
-            }
             ViewOption::Tool => {
                 let mut tools = Tool::IN_BAR.iter().copied().chain([Tool::Import]);
                 self.drawer.tool = Some(tools.find(|tool| tool.id() == word)?);
-            }
-            ViewOption::Algorithm => self.show_in_algorithm(value, AlgorithmMsg::Validate),
-            ViewOption::Line => {
-                let search = AlgorithmMsg::Find(value.to_owned(), Purpose::OpenAnywhere);
-                self.show_in_algorithm(value, search);
-            }
-            ViewOption::Pin if value == NO_PINS => _ = pins.get_or_insert_default(),
-            ViewOption::Pin => {
-                let pin = Pin::of_option(value, servers)?;
-                pins.get_or_insert_default().push(pin);
             }
             ViewOption::Edit if value.is_empty() => self.edit_table(TableMsg::Open),
             ViewOption::Edit => {
@@ -223,58 +191,44 @@ impl Store {
             }
             ViewOption::Entry => self.edit_table(self.cell_named(value)?),
             ViewOption::Search => self.resume_search(word, true),
-            ViewOption::Period => self.show_bracket(Bracket::from_word(word)?),
-            ViewOption::Step => self.show_step(self.note_named(value)?),
-            ViewOption::Figure => {
-                let position = self.note_named(value)?;
-                self.stage.figure.get_or_insert(position);
+            ViewOption::Panels => self.share.panels = Some(panels_of_option(value)?),
+            ViewOption::Range => {
+                let (from, _) = range_of(value)?;
+                self.share.from = Some(from);
+                self.share.is_from_start = Some(false);
             }
-            ViewOption::SecondRun => {
-                if self.playback.pair()?.is_changed {
-                    return None;
-                }
-                self.playback.finish_seek();
-                self.playback.sync_pair();
-                self.swap_pair();
-            }
-            ViewOption::Panels => self.share.panels = Some(panels(&value.replace('.', ",")).ok()?),
-            ViewOption::Range => self.choose_range(value)?,
             ViewOption::Share => {
-                self.player.pause();
+                self.player.pace.pause();
                 self.dialogs.open(DialogKind::Share);
             }
             ViewOption::Lessons => self.dialogs.open(DialogKind::Lessons),
+
+            // `show_options` and the player have applied these.
+            ViewOption::Lab
+            | ViewOption::Study
+            | ViewOption::Selection
+            | ViewOption::Message
+            | ViewOption::Tab
+            | ViewOption::Algorithm
+            | ViewOption::Line
+            | ViewOption::Pin
+            | ViewOption::Period
+            | ViewOption::Step
+            | ViewOption::Figure
+            | ViewOption::SecondRun => {}
         }
         Some(())
-    }
-
-    /// The position of the open lesson's note with this number, counted from 1.
-    fn note_named(&self, number: &str) -> Option<usize> {
-        let position = number.parse::<usize>().ok()?.checked_sub(1)?;
-        if position < self.playback.lesson()?.scenario.notes.len() { Some(position) } else { None }
-    }
-
-    fn show_step(&mut self, position: usize) {
-        self.playback.finish_seek();
-        let notice = self.playback.go_to_note(position);
-        self.notices.show_notice(notice);
-        self.playback.sync_pair();
     }
 
     /// The selection of the cell that `S2.9` names.
     fn cell_named(&self, cell: &str) -> Option<TableMsg> {
         let (server, index) = cell.split_once('.')?;
-        let Selection::Server(id) = self.named(server)? else { return None };
+        let Selection::Server(id) = self.player.named(server)? else { return None };
         Some(TableMsg::Select(id, index.parse().ok()?))
     }
 
     fn edit_table(&mut self, edit: TableMsg) {
         self.delegate(ToolId::Table, Msg::Table(edit));
-    }
-
-    /// The server `S2`, the links between `S1-S2`, or the first site `site.1`, if they exist.
-    fn named(&self, word: &str) -> Option<Selection> {
-        Selection::named(word).filter(|selection| selection.is_in(self.timeline().world()))
     }
 }
 
@@ -282,39 +236,43 @@ impl Store {
 mod tests {
     use super::*;
     use crate::page::Page;
-    use crate::state::choice::{MenuTarget, Theme};
     use crate::state::msg::Msg;
-    use crate::text::words::Language;
     use raft::NodeId;
+    use view_player::PlayerMsg;
+    use view_player::choice::{MenuTarget, Theme};
+    use view_player::words::Language;
 
-    fn open(fragment: &str) -> Store {
-        Store::open("https://a.example/", fragment, Language::ENGLISH, Theme::System)
+    fn open(fragment: &str) -> Lab {
+        Lab::open("https://a.example/", fragment, Language::ENGLISH, Theme::System)
     }
 
     #[test]
     fn who_opens_a_shared_link_sees_what_was_shown() {
-        let mut store = open("lesson/cut-off-leader");
-        store.dispatch(Msg::Seek(sim::Time::ms(1_100)));
-        assert_eq!(store.shared_link(), store.link());
-        store.dispatch(Msg::Select(NodeId::new(2).unwrap()));
-        store.dispatch(Msg::ShowPanel(Tab::Roles));
-        store.dispatch(Msg::OpenTool(Tool::Rules));
-        let link = store.shared_link().unwrap();
+        let mut lab = open("lesson/cut-off-leader");
+        lab.dispatch(PlayerMsg::Seek(sim::Time::ms(1_100)));
+        assert_eq!(lab.shared_link(), lab.link());
+        lab.dispatch(PlayerMsg::Select(NodeId::new(2).unwrap()));
+        lab.dispatch(Msg::ShowPanel(Tab::Roles));
+        lab.dispatch(Msg::OpenTool(Tool::Rules));
+        let link = lab.shared_link().unwrap();
         assert!(link.ends_with(";S2;roles;rules"), "{link}");
         let other = open(&link);
-        assert_eq!(other.timeline().world().digest(), store.timeline().world().digest());
+        assert_eq!(
+            other.player.timeline().world().digest(),
+            lab.player.timeline().world().digest()
+        );
         assert_eq!(other.shared_link().unwrap(), link);
-        assert!(other.notices.shown.is_none());
-        let page = Page::of_one_run(&other);
-        assert_eq!(page.run.card.inspector.unwrap().title, "S2");
+        assert!(other.player.notices.shown.is_none());
+        let page = Page::of(&other, false);
+        assert_eq!(page.run.as_ref().unwrap().card.inspector.clone().unwrap().title, "S2");
     }
 
     #[test]
     fn the_link_of_a_lesson_never_opens_its_text() {
         for (run, opens) in [("lesson/cut-off-leader", false), ("servers=3", true)] {
-            let mut store = open(run);
-            store.dispatch(Msg::OpenTool(Tool::Scenario));
-            assert_eq!(store.shared_link().unwrap().ends_with(";text"), opens, "{run}");
+            let mut lab = open(run);
+            lab.dispatch(Msg::OpenTool(Tool::Scenario));
+            assert_eq!(lab.shared_link().unwrap().ends_with(";text"), opens, "{run}");
         }
     }
 
@@ -326,32 +284,35 @@ mod tests {
             "servers=3&seed=7",
             "scenario/raft-scenario%201%0Atitle%20a;b",
         ] {
-            let store = open(&format!("{run};S1-S3;roles;network"));
-            assert!(store.notices.shown.is_none(), "{run}: {:?}", store.notices.shown);
-            assert_eq!(store.shown(), ["S1-S3", "roles", "network"], "{run}");
+            let lab = open(&format!("{run};S1-S3;roles;network"));
+            assert!(lab.player.notices.shown.is_none(), "{run}: {:?}", lab.player.notices.shown);
+            assert_eq!(lab.shown(), ["S1-S3", "roles", "network"], "{run}");
         }
     }
 
     #[test]
     fn a_word_that_names_nothing_is_reported_and_the_others_hold() {
         for word in ["S9", "S1-S1", "S0", "Snow", "clutser", "S1-"] {
-            let store = open(&format!("servers=3;{word};S2"));
-            let notice = Page::of_one_run(&store).chrome.notice.unwrap();
+            let lab = open(&format!("servers=3;{word};S2"));
+            let notice = Page::of(&lab, false).chrome.notice.unwrap();
             assert!(notice.text.contains(&format!("“{word}”")), "{}", notice.text);
-            assert_eq!(store.shown(), ["S2"]);
-            assert_eq!(store.timeline().world().servers().len(), 3);
+            assert_eq!(lab.shown(), ["S2"]);
+            assert_eq!(lab.player.timeline().world().servers().len(), 3);
         }
     }
 
     #[test]
     fn a_lesson_opens_at_a_step_with_the_run_of_that_step() {
-        let store = open("lesson/lossy-link;step.6");
-        assert_eq!((store.screen(), store.timeline().now()), (Screen::Stage, sim::Time::ms(5_200)));
-        assert!(store.playback.is_at_note() && store.playback.pair().unwrap().is_changed);
+        let lab = open("lesson/lossy-link;step.6");
+        assert_eq!(
+            (lab.screen(), lab.player.timeline().now()),
+            (Screen::Stage, sim::Time::ms(5_200))
+        );
+        assert!(lab.player.playback.is_at_note() && lab.player.playback.pair().unwrap().is_changed);
         assert_eq!(open("lesson/lossy-link;step.2;lab").screen(), Screen::Lab);
         for run in ["lesson/lossy-link;step.7", "lesson/lossy-link;step.0", "servers=3;step.1"] {
             assert!(
-                Page::of_one_run(&open(run)).chrome.notice.unwrap().text.contains("“step."),
+                Page::of(&open(run), false).chrome.notice.unwrap().text.contains("“step."),
                 "{run}"
             );
         }
@@ -359,32 +320,35 @@ mod tests {
 
     #[test]
     fn the_address_names_the_step_until_the_reader_actions() {
-        let mut store = open("lesson/majorities;step.6");
-        assert_eq!(store.visit().fragment, "lesson/majorities;step.6");
+        let mut lab = open("lesson/majorities;step.6");
+        assert_eq!(lab.visit().fragment, "lesson/majorities;step.6");
 
-        store.dispatch(Msg::Act(sim::ServerAction::Crash(NodeId::new(1).unwrap()).into()));
-        let copied = open(&store.visit().fragment);
-        assert_eq!(copied.timeline().world().digest(), store.timeline().world().digest());
+        lab.dispatch(PlayerMsg::Act(sim::ServerAction::Crash(NodeId::new(1).unwrap()).into()));
+        let copied = open(&lab.visit().fragment);
+        assert_eq!(
+            copied.player.timeline().world().digest(),
+            lab.player.timeline().world().digest()
+        );
     }
 
     #[test]
     fn both_runs_are_at_the_time_of_the_step_that_an_address_names() {
         for lesson in scenario::lessons::ALL {
             for number in 1..=lesson.scenario().notes.len() {
-                let store = open(&format!("lesson/{};step.{number}", lesson.name));
-                let Some((_, compared)) = store.timeline().compared() else { break };
-                assert_eq!(compared.now(), store.timeline().now(), "{} {number}", lesson.name);
+                let lab = open(&format!("lesson/{};step.{number}", lesson.name));
+                let Some((_, compared)) = lab.player.timeline().compared() else { break };
+                assert_eq!(compared.now(), lab.player.timeline().now(), "{} {number}", lesson.name);
             }
         }
     }
 
     #[test]
     fn a_message_is_not_named_since_it_is_gone_when_the_reader_comes() {
-        let mut store = open("");
-        store.dispatch(Msg::PlayOrPause);
-        let id = store.timeline().world().messages().next().unwrap().id;
-        store.dispatch(Msg::SelectMessage(id));
-        store.dispatch(Msg::OpenMenu(MenuTarget::Nothing));
-        assert_eq!(store.shared_link(), store.link());
+        let mut lab = open("");
+        lab.dispatch(PlayerMsg::PlayOrPause);
+        let id = lab.player.timeline().world().messages().next().unwrap().id;
+        lab.dispatch(PlayerMsg::SelectMessage(id));
+        lab.dispatch(PlayerMsg::OpenMenu(MenuTarget::Nothing));
+        assert_eq!(lab.shared_link(), lab.link());
     }
 }

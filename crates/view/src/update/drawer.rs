@@ -1,11 +1,10 @@
 //! Opening and closing the drawer, and the texts that it copies.
 
-use crate::state::choice::{FocusTarget, Tool};
 use crate::state::effect::Effect;
-use crate::state::store::Store;
-use scenario::Scenario;
+use crate::state::lab::Lab;
+use view_player::choice::{FocusTarget, Tool};
 
-impl Store {
+impl Lab {
     /// Closes the drawer, and returns the focus to the button that opened it.
     pub(super) fn close_drawer(&mut self) -> Option<Effect> {
         let tool = self.drawer.tool.take()?;
@@ -22,7 +21,7 @@ impl Store {
 
     /// Pauses, and opens the questions about this moment.
     pub(crate) fn open_questions(&mut self) {
-        self.player.pause();
+        self.player.pace.pause();
         self.drawer.tool = Some(Tool::Find);
     }
 
@@ -35,14 +34,5 @@ impl Store {
         self.compare.draft = None;
         let closes = self.drawer.tool == Some(tool) && self.missing_tools().is_none();
         self.drawer.tool = (!closes).then_some(tool);
-    }
-
-    /// The trace of the run up to this moment.
-    #[must_use]
-    pub fn trace(&self) -> String {
-        scenario::trace(&Scenario {
-            end: self.timeline().now(),
-            ..self.with_code(self.playback.judged_scenario())
-        })
     }
 }

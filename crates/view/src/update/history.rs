@@ -3,19 +3,20 @@
 //! Invariants (`tests/suite/history.rs`): Undo reverses exactly the last change, and Redo repeats it. Back closes
 //! the view that was opened last, and a reload changes nothing.
 
-use crate::state::choice::{DialogKind, Tool};
+use crate::state::dialogs::DialogKind;
 use crate::state::effect::Effect;
+use crate::state::lab::Lab;
 use crate::state::lab_state::{ChangeLabel, PendingVisit, Step};
 use crate::state::msg::Msg;
-use crate::state::msg_class::MsgKind;
-use crate::state::stage::Screen;
-use crate::state::store::Store;
 use crate::state::undo_history::{HistoryStep, OpenView, TypedField};
 use crate::state::work::Edit;
 use crate::tools::scenario::state::ScenarioMsg;
 use crate::tools::share::state::ShareMsg;
 use crate::tools::table::state::Editor;
 use sim::Settings;
+use view_player::MsgKind;
+use view_player::choice::Tool;
+use view_player::stage::Screen;
 
 /// The state before a message that may change the run or open a view.
 pub(crate) struct Checkpoint {
@@ -39,7 +40,7 @@ enum Cause {
     Reload,
 }
 
-impl Store {
+impl Lab {
     /// The state before this message; none if it only moves in time or looks.
     pub(crate) fn checkpoint(&mut self, msg: &Msg) -> Option<Checkpoint> {
         #[allow(clippy::wildcard_enum_match_arm, reason = "`Msg::class` has the exhaustive match")]
@@ -64,7 +65,7 @@ impl Store {
 
         Some(Checkpoint {
             visit: self.pending_visit(),
-            revision: self.undo_history.revision,
+            revision: self.player.revision,
             views: self.open_views(),
             tool: self.drawer.tool,
             edited_lesson: self.course_progress.edited.clone(),
@@ -76,12 +77,12 @@ impl Store {
     pub(crate) fn record_change(&mut self, before: Checkpoint) -> Option<Effect> {
         let Checkpoint { visit, revision, views, tool, edited_lesson, cause } = before;
         let label = core::mem::take(&mut self.undo_history.label);
-        let run = self.playback.state();
+        let run = self.player.playback.state();
         let old_editor = visit.state.editor();
         let has_left_table = old_editor.is_some_and(Editor::is_edited) && self.editor.is_none();
         let has_other_table =
             old_editor.zip(self.editor.as_deref()).is_some_and(|(old, new)| !old.has_table_of(new));
-        let is_changed = self.undo_history.revision != revision
+        let is_changed = self.player.revision != revision
             || !visit.state.run.has_same_run(&run)
             || has_left_table;
 
@@ -135,7 +136,7 @@ impl Store {
     }
 
     /// Stops the run from following the draft, because it has changed in another way.
-    fn outdate_draft(&mut self) {
+    pub(crate) fn outdate_draft(&mut self) {
         // A draft that the run has followed lives on as the run's text, which gets the change too.
         let written = self.scenario.user_text.as_ref();
         self.scenario.draft.take_if(|draft| draft.is_applied && written == Some(&draft.text));
@@ -148,15 +149,16 @@ impl Store {
     /// True if a change leaves a run of the user's own. A link, a lesson, a trial and a new cluster can be opened
     /// again, so they are not among the recent runs.
     fn is_work(&self, label: &ChangeLabel) -> bool {
-        let script = self.timeline().branch().script();
+        let script = self.player.timeline().branch().script();
         let is_empty = script.actions.is_empty()
             && script.settings == Settings::default()
-            && self.timeline().branches().len() == 1
-            && self.playback.lesson().is_none()
+            && self.player.timeline().branches().len() == 1
+            && self.player.playback.lesson().is_none()
             && self.scenario.user_text.is_none();
-        let is_course = self.playback.lesson().is_some_and(|lesson| lesson.name.is_some())
+        let is_course = self.player.playback.lesson().is_some_and(|lesson| lesson.name.is_some())
             && (self.screen() != Screen::Lab
-                || !matches!(label, ChangeLabel::Actions(_)) && !self.playback.lesson_is_left());
+                || !matches!(label, ChangeLabel::Actions(_))
+                    && !self.player.playback.lesson_is_left());
         let is_trial = self.compare.trials.origin.is_some() && matches!(label, ChangeLabel::Run);
         !is_empty && !is_course && !is_trial
     }
@@ -164,7 +166,7 @@ impl Store {
     /// True if a later visit should offer to continue this run. The exercises keep user code themselves.
     #[must_use]
     pub fn has_work(&self) -> bool {
-        self.work.identity.has_work && self.embedded.is_none() && self.code().is_none()
+        self.work.identity.has_work && self.player.code().is_none()
     }
 
     /// The step in the browser's history after a user's message. `old_views` and `old_tool` were open before it.
@@ -177,7 +179,7 @@ impl Store {
     ) -> Option<HistoryStep> {
         let views = self.open_views();
         // An imported log has no address, so its views add no entry.
-        let opened = match self.playback.log() {
+        let opened = match self.player.playback.log() {
             Some(_) => None,
             None => views.iter().copied().find(|view| !old_views.contains(view)),
         };

@@ -1,33 +1,19 @@
 //! Opening a run: as a new page, or in the place of the current run.
 
-use crate::state::choice::{Tab, Theme, Tool};
-use crate::state::console::Console;
+use crate::state::lab::{Lab, Toolboxes};
 use crate::state::lab_state::ChangeLabel;
-use crate::state::notice::Notice;
-use crate::state::stage::Screen;
-use crate::state::store::{Store, Toolbox};
-use crate::state::undo_history::UndoHistory;
 use crate::state::work::Edit;
-use crate::text::words::Language;
-use crate::tools::compare::state::ChangeDraft;
 use crate::tools::list::ToolSet;
-use crate::tools::scenario::state::Draft;
-use crate::tools::settings::state::SettingsState;
-use playback::{DEFAULT_SEED, OpenRequest, OpenResult, Playback};
+use playback::{DEFAULT_SEED, OpenRequest, Playback};
 use scenario::{OpenedRun, RunSource, Scenario, UnrealProfile};
-use sim::{BranchId, Script};
+use sim::Script;
 use std::rc::Rc;
+use view_player::choice::{Theme, Tool};
+use view_player::stage::Screen;
+use view_player::words::Language;
+use view_player::{Notice, Player};
 
-/// The input that has not changed the run yet. Another run starts without it, and Undo keeps it.
-pub(crate) struct Inputs {
-    pub(super) console: Console,
-    pub(super) settings: SettingsState,
-    pub(super) draft: Option<Draft>,
-    pub(super) note: Option<String>,
-    pub(super) difference: Option<ChangeDraft>,
-}
-
-impl Store {
+impl Lab {
     /// Opens a run, as [`scenario::open`] reads it. If that fails, shows a fresh cluster with the
     /// reason.
     #[must_use]
@@ -42,44 +28,27 @@ impl Store {
         run: &str,
         language: Language,
         theme: Theme,
-        tools: Toolbox,
+        tools: Toolboxes,
     ) -> Self {
-        match scenario::open_built_in(run) {
-            Ok(opened) => Self::from_opened_with(address, opened, language, theme, tools),
-            Err(error) => {
-                let greeting =
-                    OpenedRun { run: RunSource::Default, view_options: Vec::new(), text: None };
-                let mut store = Self::from_opened_with(address, greeting, language, theme, tools);
-                store.notices.show(Notice::NotOpened(error));
-                store
-            }
+        let (opened, error) = match scenario::open_built_in(run) {
+            Ok(opened) => (opened, None),
+            Err(error) => (
+                OpenedRun { run: RunSource::Default, view_options: Vec::new(), text: None },
+                Some(error),
+            ),
+        };
+
+        let player = Player::of_run(opened.run, language, tools.player);
+        let mut lab = Self::around(player, address, theme, tools.lab);
+        lab.receive();
+        lab.keep_unreal_profile(opened.text);
+        lab.show_options(&opened.view_options);
+        lab.player.scroll_window_to_now();
+
+        if let Some(error) = error {
+            lab.player.notices.show(Notice::NotOpened(error));
         }
-    }
-
-    /// Shows a run that was opened.
-    #[must_use]
-    pub fn from_opened(address: &str, opened: OpenedRun, language: Language, theme: Theme) -> Self {
-        Self::from_opened_with(address, opened, language, theme, ToolSet::all().toolbox)
-    }
-
-    fn from_opened_with(
-        address: &str,
-        opened: OpenedRun,
-        language: Language,
-        theme: Theme,
-        tools: Toolbox,
-    ) -> Self {
-        let playback::OpenResult { playback, should_play: plays, notice } =
-            Playback::open(opened.run);
-        let mut store = Self::with_playback(playback, address.to_owned(), language, theme, tools);
-        store.player.pause();
-        store.begin_run(plays);
-        store.notices.show_notice(notice);
-        store.receive();
-        store.keep_unreal_profile(opened.text);
-        store.show_options(&opened.view_options);
-        store.scroll_window_to_now();
-        store
+        lab
     }
 
     /// Keeps an opened text that names a scaled or superseded profile. Compare refuses it, and corrects that line.
@@ -88,30 +57,29 @@ impl Store {
     }
 
     /// Shows another run in the place of this one.
-    pub(crate) fn open_run(&mut self, opening: impl Into<OpenRequest>) {
-        let OpenResult { playback, should_play: plays, notice } = Playback::open(opening);
-        self.replace(playback);
-        self.begin_run(plays);
-        self.notices.show_notice(notice);
+    pub(crate) fn open_run(&mut self, run: impl Into<OpenRequest>) {
+        self.player.open_run(run);
+        self.follow_replaced_run();
     }
 
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
     pub(crate) fn open_branch(&mut self, scenario: Scenario) {
-        if !self.playback.branch_to(&scenario) {
+        if !self.player.playback.branch_to(&scenario) {
             return self.open_run(OpenRequest::scenario(scenario));
         }
         self.drawer.tool.take_if(|it| *it == Tool::Find);
         self.undo_history.label = ChangeLabel::Answer;
-        self.rename(self.timeline().current(), scenario.title.read(self.language));
-        self.player.pause();
-        self.show_notes();
+        self.player
+            .rename(self.player.timeline().current(), scenario.title.read(self.player.language));
+        self.player.pace.pause();
+        self.player.show_notes();
     }
 
     /// Plays the first step of an answer's run that was just opened, on the stage if it fits.
     pub(crate) fn play_answer(&mut self) {
-        self.playback.finish_seek();
+        self.player.playback.finish_seek();
         self.enter(Screen::Stage);
-        self.next_note();
+        self.player.next_note();
     }
 
     /// Shows a lesson that the reader chose.
@@ -119,22 +87,6 @@ impl Store {
         let screen = self.next_screen();
         self.open_run(lesson);
         self.enter(screen);
-    }
-
-    /// The page for a run that was just opened.
-    pub(crate) fn begin_run(&mut self, plays: bool) {
-        self.show_notes();
-        self.name_pair();
-        if plays {
-            self.player.play();
-        }
-    }
-
-    pub(crate) fn show_notes(&mut self) {
-        self.plan_stage();
-        if self.playback.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty()) {
-            self.layout.tab = Some(Tab::Lesson);
-        }
     }
 
     /// Opens a fragment, an address or a text. If that fails, shows a fresh cluster with the
@@ -149,7 +101,7 @@ impl Store {
             }
             Err(error) => {
                 self.open_run(OpenRequest::default_cluster(DEFAULT_SEED));
-                self.notices.show(Notice::NotOpened(error));
+                self.player.notices.show(Notice::NotOpened(error));
             }
         }
     }
@@ -161,7 +113,7 @@ impl Store {
             self.replace(run);
             self.work.resume(identity);
             self.work.edit = Edit::Confirm;
-            self.show_notes();
+            self.player.show_notes();
         }
     }
 
@@ -174,97 +126,63 @@ impl Store {
 
     pub(crate) fn replace_script(&mut self, script: Script) {
         self.replace(Playback::new(script));
-        self.player.play();
+        self.player.pace.play();
     }
 
-    /// Replaces the run by one that is paused and has a new identity. Returns the input that is cleared.
-    pub(crate) fn replace(&mut self, playback: Playback) -> Inputs {
-        let address = core::mem::take(&mut self.address);
-        let toolbox = self.toolbox.for_another_run();
-        let fresh = Self::with_playback(playback, address, self.language, self.theme, toolbox);
+    /// Replaces the run by one that is paused and has a new identity.
+    pub(crate) fn replace(&mut self, playback: Playback) {
+        self.player.replace(playback);
+        self.follow_replaced_run();
+    }
+
+    /// Drops what was about the old run, if the player has replaced that.
+    pub(crate) fn follow_replaced_run(&mut self) {
+        let Some(branches) = self.player.journal.replaced.take() else { return };
         let Self {
-            playback,
-            player,
-            layout,
-            story,
-            drawer,
-            find,
-            share,
+            stage,
+            received,
+            walkthrough,
+            note,
+            dialogs,
+            toolbox,
+            settings,
+            scenario,
             compare,
-            forecasts,
+            share,
+            import,
+            editor,
+            table_analysis,
             searches,
             undo_history,
             work,
-            course_progress,
-            embedded,
-            user_code,
-            console,
-            settings,
-            scenario,
-            note,
-            // The fresh store has these already.
-            address: _,
-            language: _,
+            // These stay as they are.
+            player: _,
+            drawer: _,
+            find: _,
+            course_progress: _,
             theme: _,
-            toolbox: _,
-            // These are about the old run.
-            action_count: _,
-            algorithm: _,
-            dialogs: _,
-            displayed_health: _,
-            edited_value: _,
-            editor: _,
-            group_draft: _,
-            import: _,
-            is_start_impossible: _,
-            log_columns: _,
-            log_columns_record: _,
-            long_timeout: _,
-            notices: _,
-            open_request: _,
-            queried_entry: _,
-            selected: _,
-            shows_causal_chain: _,
-            stage: _,
-            step_focuses: _,
-            table_analysis: _,
-            walkthrough: _,
-            window: _,
-            writes: _,
-        } = core::mem::replace(self, fresh);
+            address: _,
+        } = self;
 
-        self.undo_history = UndoHistory {
-            revision: undo_history.revision + 1,
-            label: ChangeLabel::Run,
-            replaced: Rc::new(playback.into_timeline().into_branches()),
-            ..undo_history
-        };
-        self.work = work;
-        self.work.start();
+        *stage = Default::default();
+        *received = None;
+        *walkthrough = None;
+        *note = None;
+        *dialogs = Default::default();
+        *settings = Default::default();
+        *scenario = Default::default();
+        *import = Default::default();
+        *editor = None;
+        *table_analysis = None;
 
-        self.player.pause();
-        self.player.take_speed_of(&player);
-        self.layout = layout.for_another_run();
-        self.story.wants_records = story.wants_records;
-        self.embedded = embedded;
-        self.course_progress = course_progress;
-        self.user_code = user_code;
-        self.drawer = drawer;
-        self.find = find;
-        self.share.preferences = share.preferences;
-        // The last forecast's words may still hold, as after an Undo.
-        self.forecasts = forecasts;
-        self.compare.trials = compare.trials.for_another_run();
-        self.searches = searches.for_another_run();
+        *toolbox = toolbox.for_another_run();
+        *searches = core::mem::take(searches).for_another_run();
+        compare.draft = None;
+        compare.trials = core::mem::take(&mut compare.trials).for_another_run();
+        share.reset();
 
-        Inputs { console, settings, draft: scenario.draft, note, difference: compare.draft }
+        undo_history.label = ChangeLabel::Run;
+        undo_history.replaced = Rc::new(branches);
+        work.start();
     }
-
-    pub(crate) fn rename(&mut self, id: BranchId, name: &str) {
-        self.playback.rename(id, name.chars().take(Self::MAX_NAME).collect());
-        self.undo_history.revision += 1;
-    }
-
-    /// The most letters that the name of a branch has.
-    const MAX_NAME: usize = 40;
 }

@@ -1,21 +1,19 @@
-//! The player's side of the interface to the tools, which the page installs one download at a time.
+//! The lab's side of the interface to its tools, which the page installs one download at a time.
 
-use crate::state::choice::{DialogKind, Tool};
+use crate::state::dialogs::DialogKind;
 use crate::state::effect::Effect;
+use crate::state::lab::{Lab, Toolboxes};
 use crate::state::msg::Msg;
-use crate::state::store::{Store, Toolbox};
-use crate::state::tool_id::{ToolGroup, ToolId};
+use crate::state::tool_id::{Download, ToolId};
 use crate::tools::find::question::state::SearchMsg;
+use view_player::choice::Tool;
+use view_player::stage::Screen;
 
-impl Store {
+impl Lab {
     /// Passes a message to its tool, or keeps it until that is installed.
     pub(crate) fn delegate(&mut self, id: ToolId, msg: Msg) -> Option<Effect> {
         let Some(tool) = self.toolbox.get(id) else {
-            let message = (id, msg);
-            // A second click on a button that seems to do nothing means the same as the first.
-            if self.toolbox.waiting.last() != Some(&message) {
-                self.toolbox.waiting.push(message);
-            }
+            self.toolbox.wait(id, msg);
             return None;
         };
         tool.handle(self, msg)
@@ -23,117 +21,94 @@ impl Store {
 
     /// Adds tools, and returns the messages that have waited for them. The caller dispatches those.
     #[must_use]
-    pub fn install(&mut self, tools: Toolbox) -> Vec<Msg> {
-        for tool in tools.installed {
-            if self.toolbox.get(tool.id()).is_none() {
-                self.toolbox.installed.push(tool);
-                if tool.id() == ToolId::Forecast {
-                    self.displayed_health = None;
-                }
-                // A tool that has only now arrived has nothing to ask of the browser.
-                tool.after_message(self);
-            }
+    pub fn install(&mut self, tools: Toolboxes) -> Vec<Msg> {
+        let mut ready: Vec<Msg> =
+            self.player.install(tools.player).into_iter().map(Msg::from).collect();
+        for tool in self.toolbox.extend(tools.lab) {
+            // A tool that has only now arrived has nothing to ask of the browser.
+            tool.after_message(self);
         }
-        let waiting = core::mem::take(&mut self.toolbox.waiting).into_iter();
-        let (ready, others): (Vec<_>, _) = waiting.partition(|it| self.toolbox.get(it.0).is_some());
-        self.toolbox.waiting = others;
-        ready.into_iter().map(|(_, msg)| msg).collect()
+
+        ready.extend(self.toolbox.take_ready());
+        ready
     }
 
     /// Makes the view model leave out what is slow to compute: the forecast, and the log editor's answers. The caller
     /// paints the rest, and then calls [`Self::resume_work`].
     pub fn defer_work(&mut self, is_on: bool) {
-        self.toolbox.defers_work = is_on;
-        self.displayed_health.take_if(|held| held.is_interim);
-        if let Some(forecaster) = self.toolbox.get(ToolId::Forecast) {
-            forecaster.after_message(self);
-        }
-    }
-
-    /// A copy that leaves nothing out.
-    #[must_use]
-    // Each crate that calls `clone` would get its own 12 KB of it.
-    #[inline(never)]
-    pub fn for_picture(&self) -> Self {
-        let mut copy = self.clone();
-        copy.defer_work(false);
-        copy
+        self.player.defer_work(is_on);
     }
 
     /// True if the view model leaves something out.
     #[must_use]
     pub fn has_deferred_work(&self) -> bool {
-        let store = self.on_screen();
-        store.toolbox.installed.iter().any(|tool| tool.has_work(store))
+        let has_own = self.walkthrough.is_none()
+            && self.toolbox.handlers().iter().any(|tool| tool.has_work(self));
+        has_own || self.on_screen().has_deferred_work()
     }
 
     /// Runs one slice of the deferred work.
     pub fn resume_work(&mut self) {
         if let Some(walkthrough) = &mut self.walkthrough {
-            return walkthrough.resume_work();
+            return walkthrough.player.resume_work();
         }
 
-        for tool in self.toolbox.installed.clone() {
+        self.player.resume_work();
+        for tool in self.toolbox.handlers() {
             if tool.has_work(self) {
                 tool.resume_work(self);
             }
         }
     }
 
-    /// The group of a tool that is open or has a waiting message, but is not installed.
+    /// The download of a tool that is open or has a waiting message, but is not installed.
     #[must_use]
-    pub fn missing_tools(&self) -> Option<ToolGroup> {
-        // An embed reports its height once it has all its panels.
-        let needs_story = self.embedded.is_some() && self.has_why() && !self.toolbox.is_cancelled;
-        let needs_algorithm =
-            self.has_why() && self.shows_algorithm() && !self.toolbox.is_cancelled;
-        let needs_violation = self.explains_violation()
-            && (self.embedded.is_some() || self.has_why())
-            && !self.toolbox.is_cancelled;
-        let open = [
-            self.shown_tool().map(owner),
-            (self.editor.is_some() && !self.toolbox.is_cancelled).then_some(ToolId::Table),
-            self.dialogs.open.map(|dialog| match dialog {
-                DialogKind::Share => ToolId::Share,
-                DialogKind::Lessons => ToolId::Course,
-                DialogKind::CopyFallback
-                | DialogKind::Help
-                | DialogKind::Branches
-                | DialogKind::Menu => ToolId::Card,
-            }),
-            (self.selected.selection.is_some() || self.selected.is_menu_open)
-                .then_some(ToolId::Card),
-            self.layout.is_expanded.then_some(ToolId::Card),
-            needs_story.then_some(ToolId::Story),
-            needs_violation.then_some(ToolId::Violation),
-            needs_algorithm.then_some(ToolId::Algorithm),
-        ];
-        let mut needed =
-            self.toolbox.waiting.iter().map(|it| it.0).chain(open.into_iter().flatten());
-        needed.find(|id| self.toolbox.get(*id).is_none()).map(ToolId::group)
+    pub fn missing_tools(&self) -> Option<Download> {
+        let mut needed = Vec::from_iter(self.shown_tool().map(owner));
+        if self.editor.is_some() && !self.toolbox.is_cancelled() {
+            needed.push(ToolId::Table);
+        }
+        needed.extend(self.dialogs.open.map(|dialog| match dialog {
+            DialogKind::Share => ToolId::Share,
+            DialogKind::Lessons => ToolId::Course,
+            DialogKind::CopyFallback
+            | DialogKind::Help
+            | DialogKind::Branches
+            | DialogKind::Menu => ToolId::Dialog,
+        }));
+        if self.player.layout.is_expanded {
+            needed.push(ToolId::Dialog);
+        }
+
+        match self.toolbox.first_missing(&needed) {
+            Some(id) => Some(id.download()),
+            None => self.player.missing_tools(self.screen() == Screen::Lab).map(Download::Player),
+        }
     }
 
     /// Gives up on the missing tools. A draft and an edited table are kept.
     pub fn cancel_missing_tools(&mut self) {
-        self.toolbox.waiting.clear();
-        self.toolbox.is_cancelled = true;
+        self.toolbox.cancel();
         self.drawer.tool.take_if(|it| self.toolbox.get(owner(*it)).is_none());
-        if self.toolbox.get(ToolId::Card).is_none() {
-            self.selected = Default::default();
-        }
         if self.toolbox.get(ToolId::Find).is_none() {
-            self.queried_entry = None;
+            self.player.forget_queried_entry();
             self.dialogs.close();
         }
+        if self.toolbox.get(ToolId::Dialog).is_none() {
+            self.player.layout.is_expanded = false;
+        }
+        self.player.cancel_missing_tools();
     }
 
     /// The tool in the drawer. Beside an imported log, only the import has a meaning.
     pub(crate) fn shown_tool(&self) -> Option<Tool> {
-        self.drawer.tool.filter(|tool| self.playback.log().is_none() || *tool == Tool::Import)
+        self.drawer
+            .tool
+            .filter(|tool| self.player.playback.log().is_none() || *tool == Tool::Import)
     }
 
     pub(crate) fn notify_tools(&mut self) -> Vec<Effect> {
-        let tools = self.toolbox.installed.clone();
+        let tools = self.toolbox.handlers();
         tools.into_iter().filter_map(|tool| tool.after_message(self)).collect()
     }
 
@@ -146,7 +121,7 @@ impl Store {
 
     /// The word of the search that is shown, or that waits for its tool.
     pub(crate) fn search_option(&self) -> Option<String> {
-        let waiting = self.toolbox.waiting.iter().find_map(|(_, msg)| {
+        let waiting = self.toolbox.waiting().find_map(|msg| {
             let Msg::Search(SearchMsg::StartFromAddress { option: word, .. }) = msg else {
                 return None;
             };

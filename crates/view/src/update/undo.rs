@@ -1,17 +1,16 @@
 //! Undo and Redo. `history.rs` records the changes that they reverse.
 
-use super::runs::Inputs;
-use crate::state::choice::Tool;
+use crate::state::lab::Lab;
 use crate::state::lab_state::{ChangeLabel, LabState, Place, Step};
-use crate::state::stage::Screen;
-use crate::state::store::Store;
 use crate::state::undo_history::Change;
 use playback::Playback;
 use raft::NodeId;
 use sim::{Branch, Script};
 use std::rc::Rc;
+use view_player::choice::Tool;
+use view_player::stage::Screen;
 
-impl Store {
+impl Lab {
     /// Restores the state before the last change.
     pub(crate) fn undo(&mut self) {
         if let Some(change) = self.undo_history.changes.pop() {
@@ -30,7 +29,7 @@ impl Store {
 
     /// True if Redo would change something.
     pub(crate) fn can_redo(&self) -> bool {
-        self.playback.log().is_none() && !self.undo_history.undone.is_empty()
+        self.player.playback.log().is_none() && !self.undo_history.undone.is_empty()
     }
 
     /// Returns to the state of a change, and gives the step that leads back here.
@@ -48,9 +47,9 @@ impl Store {
         }
 
         let screen = self.screen();
-        let line = self.algorithm_choice();
-        let was_manual = self.playback.is_manual();
-        let had_notes = self.has_notes();
+        let line = self.player.algorithm_choice();
+        let was_manual = self.player.playback.is_manual();
+        let had_notes = self.player.shows_note();
         self.return_to_state(state, Rc::unwrap_or_clone(played));
 
         // A draft that the run has followed goes with its run, and Redo brings it back.
@@ -58,17 +57,17 @@ impl Store {
             .draft
             .take_if(|draft| draft.is_applied && Some(&draft.text) != state.text.as_ref());
         if let Some(line) = line {
-            self.choose_in_algorithm(line);
+            self.player.choose_in_algorithm(line);
         }
 
         let mut place = state.place.clone();
         if !is_switch(&step.label, present.run.script(), state.run.script()) {
             place.screen = screen;
             place.selection = present.place.selection;
-            if self.has_notes() == had_notes {
+            if self.player.shows_note() == had_notes {
                 place.tab = present.place.tab;
             }
-            if self.playback.is_manual() == was_manual {
+            if self.player.playback.is_manual() == was_manual {
                 place.window = present.place.window;
             }
             if self.drawer.tool != Some(Tool::Find) {
@@ -82,32 +81,36 @@ impl Store {
 
     /// Shows the run of a state, and keeps the user's input. `played` may have its branches, as may the shown run.
     pub(super) fn return_to_state(&mut self, state: &LabState, mut played: Vec<Branch>) {
-        let was_suggested = self.console.input == self.writes.suggestion();
-        let shown = core::mem::replace(&mut self.playback, Playback::new(Script::default()));
-        played.extend(shown.into_timeline().into_branches());
+        let console = self.player.console.clone();
+        let was_suggested = self.player.has_suggested_input();
+        let settings = core::mem::take(&mut self.settings);
+        let draft = self.scenario.draft.take();
+        let note = self.note.take();
+        let difference = self.compare.draft.take();
 
-        let Inputs { console, settings, draft, note, difference } =
-            self.replace(state.run.restore(&mut played));
+        let shown = core::mem::replace(&mut self.player.playback, Playback::new(Script::default()));
+        played.extend(shown.into_timeline().into_branches());
+        self.replace(state.run.restore(&mut played));
         self.undo_history.replaced = Rc::new(played);
         self.settings = settings;
         self.scenario.draft = draft;
         self.note = note;
         self.compare.draft = difference;
-        self.console.reads = console.reads;
-        self.console.target =
-            console.target.filter(|id| self.timeline().world().server(*id).is_some());
+        self.player.console.reads = console.reads;
+        self.player.console.target =
+            console.target.filter(|id| self.player.timeline().world().server(*id).is_some());
         if !was_suggested {
-            self.console.type_in(console.input);
+            self.player.console.type_in(console.input);
         }
 
         self.work.resume(state.identity);
         self.scenario.user_text.clone_from(&state.text);
         self.editor = state.table.as_ref().map(|table| table.editor.clone());
         self.compare.trials.origin.clone_from(&state.trial_origin);
-        self.compare.trials.bracket = state.bracket;
-        self.story.received = state.story_end;
-        self.story.left_at = state.story_left_at;
-        self.show_notes();
+        self.player.bracket = state.bracket;
+        self.received = state.story_end;
+        self.player.story.left_at = state.story_left_at;
+        self.player.show_notes();
     }
 
     /// Looks at this part of the run. An open tool stays open.
@@ -117,16 +120,17 @@ impl Store {
         if *screen != Screen::Lab && self.drawer.tool.is_none() {
             self.enter(*screen);
         }
-        self.selected.selection = selection.filter(|it| it.is_in(self.timeline().world()));
+        self.player.selected.selection =
+            selection.filter(|it| it.is_in(self.player.timeline().world()));
         if let Some(tab) = *tab
-            && tab != self.tab()
+            && tab != self.player.tab()
         {
-            self.layout.tab = Some(tab);
+            self.player.layout.tab = Some(tab);
         }
 
-        self.scroll_window_to_now();
+        self.player.scroll_window_to_now();
         if let Some(window) = window {
-            self.window = *window;
+            self.player.window = *window;
         }
     }
 
@@ -136,7 +140,7 @@ impl Store {
         entry: Option<(NodeId, usize)>,
         search: Option<&String>,
     ) {
-        self.queried_entry = entry;
+        self.player.queried_entry = entry;
         if let Some(word) = search
             && search != self.search_option().as_ref()
         {
@@ -145,11 +149,6 @@ impl Store {
         if entry.is_some() || search.is_some() {
             self.drawer.tool = Some(Tool::Find);
         }
-    }
-
-    fn has_notes(&self) -> bool {
-        let lesson = self.playback.lesson();
-        lesson.is_some_and(|lesson| !lesson.is_closed && !lesson.scenario.notes.is_empty())
     }
 }
 

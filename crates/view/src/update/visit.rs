@@ -1,18 +1,19 @@
 //! The lab as a [`Visit`], which Back, a reload and the saved runs restore.
 
-use crate::state::choice::{DialogKind, Tool};
+use crate::state::dialogs::DialogKind;
+use crate::state::lab::Lab;
 use crate::state::lab_state::{ChangeLabel, LabState, PendingVisit, Place, Step, Table};
-use crate::state::stage::Screen;
-use crate::state::store::Store;
 use crate::state::undo_history::{Change, MAX_CHANGES};
-use crate::tools::algorithm::state::AlgorithmState;
 use crate::tools::scenario::state::Draft;
-use crate::tools::story::state::Moment;
 use crate::tools::table::state::Editor;
 use playback::{Address, Opened, SavedView, Visit};
 use raft::NodeId;
 use scenario::limits::MAX_BYTES;
 use std::rc::Rc;
+use view_player::choice::Tool;
+use view_player::stage::Screen;
+use view_player::tools::AlgorithmState;
+use view_player::tools::Moment;
 
 /// The dialogs that a visit keeps, by name.
 const DIALOGS: [(DialogKind, &str); 5] = [
@@ -23,7 +24,7 @@ const DIALOGS: [(DialogKind, &str); 5] = [
     (DialogKind::Menu, "menu"),
 ];
 
-impl Store {
+impl Lab {
     /// The address of this moment, and the state to keep beside it.
     #[must_use]
     pub fn visit(&self) -> Visit {
@@ -40,11 +41,11 @@ impl Store {
             tool: self.drawer.tool.map(|tool| tool.id().into()),
             is_wide: self.drawer.is_wide,
             dialog: DIALOGS.iter().find(|it| Some(it.0) == self.dialogs.open).map(|it| it.1.into()),
-            speed: self.player.speed(),
-            input: self.console.input.clone(),
+            speed: self.player.pace.speed(),
+            input: self.player.console.input.clone(),
             trials: self.compare.trials.words.clone(),
-            algorithm: self.algorithm_choice(),
-            walkthrough: self.walkthrough_step(),
+            algorithm: self.player.algorithm_choice(),
+            walkthrough: self.walkthrough.as_ref().and_then(|walkthrough| walkthrough.step()),
             ..SavedView::default()
         };
         // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
@@ -64,12 +65,12 @@ impl Store {
 
     /// The address that the browser shows for this moment.
     pub(super) fn moment_address(&self) -> Address {
-        if self.code().is_some() {
+        if self.player.code().is_some() {
             return Address::Fragment(self.shared_link().unwrap_or_default());
         }
         match self.step_address() {
             Some(fragment) => Address::Fragment(fragment),
-            None => self.playback.address(),
+            None => self.player.playback.address(),
         }
     }
 
@@ -80,23 +81,24 @@ impl Store {
             saved_known: editor.known_link(),
         });
         // A visit has the run behind an imported log, which the log's window would hide.
-        let window = if self.playback.log().is_some() { None } else { Some(self.window) };
+        let window =
+            if self.player.playback.log().is_some() { None } else { Some(self.player.window) };
 
         LabState {
-            run: self.playback.state(),
+            run: self.player.playback.state(),
             identity: self.work.of_shown_run(),
             text: self.scenario.user_text.clone(),
             table,
             trial_origin: self.compare.trials.origin.clone(),
-            bracket: self.compare.trials.bracket,
-            story_end: self.story.received,
-            story_left_at: self.story.left_at,
+            bracket: self.player.bracket,
+            story_end: self.received,
+            story_left_at: self.player.story.left_at,
             place: Place {
                 screen: if self.screen() == Screen::Lab { Screen::Lab } else { Screen::Stage },
-                tab: Some(self.tab()),
-                selection: self.selected.selection,
+                tab: Some(self.player.tab()),
+                selection: self.player.selected.selection,
                 window,
-                queried_entry: self.queried_entry,
+                queried_entry: self.player.queried_entry,
                 search: self.search_option(),
             },
         }
@@ -112,29 +114,29 @@ impl Store {
     pub fn return_to(&mut self, visit: &Visit) -> bool {
         let Some(state) = LabState::of_visit(visit, self.work.new_identity()) else { return false };
         self.return_to_state(&state, Vec::new());
-        self.algorithm = AlgorithmState::default();
+        self.player.algorithm = AlgorithmState::default();
         self.restore_drafts(visit);
         self.restore_views(visit);
         self.return_to_place(&state.place);
 
         let Some(view) = &visit.view else { return true };
         // A visit does not record `speed=auto`, which setting the same speed would end.
-        if view.speed != self.player.speed() {
-            self.player.set_speed(view.speed);
+        if view.speed != self.player.pace.speed() {
+            self.player.pace.set_speed(view.speed);
         }
-        self.console.type_in(view.input.clone());
+        self.player.console.type_in(view.input.clone());
         if let Some(name) = &view.algorithm {
-            self.choose_in_algorithm(name.clone());
+            self.player.choose_in_algorithm(name.clone());
         }
         true
     }
 
     /// Handles Back and Forward. An entry of the same run only opens and closes views; the moment stays.
     pub(crate) fn navigate(&mut self, visit: &Visit) {
-        if self.playback.log().is_none()
+        if self.player.playback.log().is_none()
             && visit.view.is_some()
             && visit.is_restorable()
-            && visit.has_same_run(&self.playback.visit())
+            && visit.has_same_run(&self.player.playback.visit())
         {
             self.restore_views(visit);
             if visit.is_on_stage != (self.screen() != Screen::Lab) {
@@ -151,7 +153,7 @@ impl Store {
             return self.open_fragment(&visit.fragment);
         }
         if visit.is_playing {
-            self.player.play();
+            self.player.pace.play();
         }
 
         let steps = self.steps_of(visit).into_iter().rev();
@@ -164,7 +166,7 @@ impl Store {
     fn steps_of(&mut self, visit: &Visit) -> Vec<Rc<Step>> {
         let mut steps = Vec::new();
         let mut identity = self.work.identity;
-        let mut servers = self.timeline().branch().script().all_servers();
+        let mut servers = self.player.timeline().branch().script().all_servers();
         for (texts, before) in visit.undo.iter().rev() {
             // In a visit without ids, only an action is known to stay within its run.
             if texts.is_empty() {
@@ -205,7 +207,7 @@ impl Store {
         let Some(text) = &visit.draft else { return };
         self.undo_history.drafts.retain(|old| old != text);
         let parsed = scenario::parse(text);
-        let script = self.timeline().branch().script();
+        let script = self.player.timeline().branch().script();
         let is_applied =
             parsed.as_ref().is_ok_and(|it| it.script.is_same_but_for_corrections(script));
         // A valid text would have been followed. An invalid one may lack any of the actions.
@@ -231,7 +233,7 @@ impl Store {
         self.resume_trials(view.trials.clone());
         self.dialogs.open =
             DIALOGS.iter().find(|it| Some(it.1) == view.dialog.as_deref()).map(|it| it.0);
-        self.story.received = view.received.map(Moment::restored);
+        self.received = view.received.map(Moment::restored);
         self.resume_walkthrough(view.walkthrough);
     }
 }

@@ -4,7 +4,8 @@
 use crate::support::open;
 use scenario::{Attempt, Language, lessons};
 use view::msg::Msg;
-use view::panel::LessonPanel;
+use view_player::PlayerMsg;
+use view_player::panel::LessonPanel;
 
 const TASKS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/lessons/tasks");
 
@@ -93,19 +94,23 @@ fn every_answer_gets_its_verdict_and_a_lesson_ends_with_its_score() {
         for note in &scenario.notes {
             // The reader takes the first answer, and skips the run to the next note.
             let question = scenario.lesson.question_at(note.moment);
-            store.dispatch(if question.is_some() { Msg::Answer(0) } else { Msg::NextNote });
-            if LessonPanel::of(&store).unwrap().is_advancing {
-                store.dispatch(Msg::NextNote);
+            store.dispatch(if question.is_some() {
+                Msg::Player(PlayerMsg::Answer(0))
+            } else {
+                Msg::Player(PlayerMsg::NextNote)
+            });
+            if LessonPanel::of(store.player()).unwrap().is_advancing {
+                store.dispatch(PlayerMsg::NextNote);
             }
-            while store.is_seeking() {
-                store.dispatch(Msg::Tick(0.0));
+            while store.player().is_seeking() {
+                store.dispatch(PlayerMsg::Tick(0.0));
             }
 
             let Some(question) = question else { continue };
             let is_right = question.answers[0].is_right;
             right += usize::from(is_right);
 
-            let panel = LessonPanel::of(&store).unwrap();
+            let panel = LessonPanel::of(store.player()).unwrap();
             if let Some(verdict) = panel.verdict {
                 in_a_row += 1;
                 assert_eq!(verdict.starts_with('✓'), is_right, "{name}: {verdict}");
@@ -118,7 +123,7 @@ fn every_answer_gets_its_verdict_and_a_lesson_ends_with_its_score() {
         let count = scenario.lesson.questions.len();
         let expected =
             if count > 0 { Some(format!("Right answers: {right} of {count}")) } else { None };
-        assert_eq!(LessonPanel::of(&store).unwrap().score, expected, "{name}");
+        assert_eq!(LessonPanel::of(store.player()).unwrap().score, expected, "{name}");
     }
     assert_eq!(in_a_row, 2);
 }

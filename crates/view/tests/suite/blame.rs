@@ -1,24 +1,23 @@
 //! A violation's story blames a rule only where it mattered, and has the events that it needs.
 
 use crate::support::clusters::random_cluster;
-use crate::support::{at_end, open_any, scenario_of, seek};
+use crate::support::{WithRun, at_end, open_any, scenario_of, seek};
 use raft::{Rule, RuleSet};
 use scenario::{Claim, corpus};
 use sim::{Property, Run, Script, Time, Violation};
 use std::fmt::Write;
-use view::Page;
-use view::msg::Msg;
-use view::panel::StepView;
-use view::store::Store;
-use view::tools::ViolationMsg;
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::panel::StepView;
+use view_player::tools::ViolationMsg;
 
 /// The rows about the first violation of a property, or of any, the oldest first.
-fn story(store: &mut Store, property: Option<Property>) -> Vec<StepView> {
-    let mut violations = store.timeline().world().violations().iter();
+fn story(lab: &mut Lab, property: Option<Property>) -> Vec<StepView> {
+    let mut violations = lab.player().timeline().world().violations().iter();
     let first = violations.find(|(_, it)| property.is_none_or(|property| it.property == property));
-    store.dispatch(Msg::SeekRecord(first.expect("a violation").0));
+    lab.dispatch(PlayerMsg::SeekRecord(first.expect("a violation").0));
 
-    let causes = Page::of(store, false).run.causes.expect("an explanation");
+    let causes = Page::of(lab, false).run().why.causes.clone().expect("an explanation");
     causes.rows.iter().rev().cloned().collect()
 }
 
@@ -38,10 +37,10 @@ fn the_stories_of_the_counterexamples_are_as_reviewed() {
     let mut text = String::new();
     for rule in Rule::ALL.iter().copied().filter(|rule| rule.property().is_some()) {
         let run = corpus::run_without(rule).unwrap();
-        let mut store = open_any(run);
-        seek(&mut store, scenario::parse(run).unwrap().end.0 / 1_000 + 1);
+        let mut lab = open_any(run);
+        seek(&mut lab, scenario::parse(run).unwrap().end.0 / 1_000 + 1);
 
-        if store.timeline().world().violations().is_empty() {
+        if lab.player().timeline().world().violations().is_empty() {
             continue;
         }
 
@@ -49,7 +48,7 @@ fn the_stories_of_the_counterexamples_are_as_reviewed() {
         let last = scenario::parse(run).unwrap().expectations.last().map(|it| it.claim.clone());
         let harm =
             if let Some(Claim::Violates(_, property)) = last { Some(property) } else { None };
-        for row in story(&mut store, harm) {
+        for row in story(&mut lab, harm) {
             let mark = if row.skipped_rule.is_some() { '!' } else { ' ' };
             writeln!(text, "{mark} {}  {}", row.time, row.headline).unwrap();
             if let Some(skipped_rule) =
@@ -118,9 +117,9 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
             violations(&script, first.0).contains(&first)
         };
 
-        let mut store = open_any(&crate::support::text_of(&lines));
-        seek(&mut store, first.0.0 / 1_000 + 1);
-        let rows = story(&mut store, None);
+        let mut lab = open_any(&crate::support::text_of(&lines));
+        seek(&mut lab, first.0.0 / 1_000 + 1);
+        let rows = story(&mut lab, None);
         let blamed: RuleSet =
             rows.iter().filter_map(|it| Some(it.skipped_rule.as_ref()?.rule)).collect();
 
@@ -136,7 +135,7 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
         }
 
         let skipped =
-            off.iter().filter(|rule| store.timeline().world().rule_count(*rule).skipped > 0);
+            off.iter().filter(|rule| lab.player().timeline().world().rule_count(*rule).skipped > 0);
         innocent += skipped.filter(|rule| !blamed.contains(*rule)).count();
         stories += 1;
     }
@@ -147,8 +146,8 @@ fn a_rule_is_blamed_in_random_runs_only_if_the_violation_needs_it() {
 fn a_second_vote_is_one_violation_and_its_story_has_both_votes() {
     let lines = "servers 3; rules off one-vote-per-term; manual on; step timeout S1; step timeout S2; \
         step deliver S1->S2";
-    let store = at_end(lines);
-    let [(_, violation)] = store.timeline().world().violations() else {
+    let lab = at_end(lines);
+    let [(_, violation)] = lab.player().timeline().world().violations() else {
         panic!("not one violation")
     };
     let sentence = scenario::explain_violation(violation, scenario::Language::ENGLISH);
@@ -184,16 +183,16 @@ fn every_vote_of_a_wrong_majority_is_blamed_if_no_single_one_decides() {
 
 #[test]
 fn the_replay_enables_the_blamed_rule_and_leaves_the_others_off() {
-    let mut store = at_end(
+    let mut lab = at_end(
         "servers 3; seed 1; network in-order off; rules off reverts-to-follower counts-acknowledgement; \
          at 0ms timeout S1; at 100ms put x 1; at 125ms delay-all acknowledgement 150ms; at 130ms put x 2; \
          at 600ms timeout S2; end 700ms",
     );
-    let rows = story(&mut store, None);
+    let rows = story(&mut lab, None);
     let mistake = rows.iter().find(|row| row.skipped_rule.is_some()).expect("a mistake");
 
-    store.dispatch(Msg::Violation(ViolationMsg::Replay));
-    let world = store.timeline().world();
+    lab.dispatch(PlayerMsg::Violation(ViolationMsg::Replay));
+    let world = lab.player().timeline().world();
     assert_eq!(world.settings().raft.off, RuleSet::NONE.with(Rule::CountsAcknowledgement));
     assert_eq!(world.record().number, mistake.record);
 }

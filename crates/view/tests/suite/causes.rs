@@ -1,7 +1,7 @@
 //! The cause that the sentence names, judged by repairing only that.
 
 use crate::support::clusters::{Truth, random_cluster, truth};
-use crate::support::{at_end, headline};
+use crate::support::{WithRun, at_end, headline};
 use sim::{Link, World};
 use view::Page;
 
@@ -68,7 +68,7 @@ fn writes_commit_once_the_named_faults_alone_are_repaired() {
             let (run, end) = lines.rsplit_once("end ").expect("an end");
             let actions = actions.join(&format!("; at {end} "));
             let repaired = at_end(&format!("{run}at {end} {actions}; end {end}"));
-            let truth = truth(repaired.timeline().world());
+            let truth = truth(repaired.player().timeline().world());
             assert_ne!(truth, Truth::Stuck, "{cause}: {lines}");
             counts[truth as usize] += 1;
         }
@@ -105,10 +105,10 @@ fn a_harmless_network_fault_is_neither_blamed_nor_repaired() {
         assert_eq!(shown.repairs[0].0, label);
 
         store.dispatch(shown.repairs.remove(0).1);
-        let world = store.timeline().world();
+        let world = store.player().timeline().world();
         let expected = at_end(&format!("{FIVE}; at 300ms {harmless}; end 2s"));
-        assert_eq!(links(world), links(expected.timeline().world()));
-        assert_eq!(world.groups(), expected.timeline().world().groups());
+        assert_eq!(links(world), links(expected.player().timeline().world()));
+        assert_eq!(world.groups(), expected.player().timeline().world().groups());
         assert_eq!(truth(world), Truth::Works);
     }
 }
@@ -147,7 +147,7 @@ fn a_timeout_without_a_range_is_named_and_keeps_its_size() {
     );
 
     store.dispatch(shown.repairs.remove(0).1);
-    let timeout = store.timeline().world().settings().election_timeout;
+    let timeout = store.player().timeline().world().settings().election_timeout;
     assert_eq!(timeout, sim::DurationRange::ms(2_000, 4_000));
 }
 
@@ -168,7 +168,7 @@ fn the_first_line_names_the_present_fact() {
 fn an_overwrite_is_foreseen_outside_standard_raft() {
     let lines = "servers 5; raft paxos on; at 0ms timeout S1; at 400ms put x 1; \
         at 700ms partition S1 S2 | S3 S4 S5; at 800ms put x 2 to S1; at 1500ms heal; end 1501ms";
-    let client = Page::of(&mut at_end(lines), false).run.client;
+    let client = Page::of(&at_end(lines), false).run().client.clone();
     let hint = client.hint(&client.requests[0]).cloned();
     assert!(hint.as_ref().is_some_and(|it| it.ends_with("will be overwritten")), "{hint:?}");
 }

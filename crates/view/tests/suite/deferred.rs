@@ -6,33 +6,33 @@ use playback::Health;
 use playback::messages::StateReport;
 use raft::NodeId;
 use sim::{ServerAction, Time};
-use view::Page;
 use view::msg::Msg;
-use view::store::Store;
 use view::tools::{Answers, EditorRow, EditorView, TableMsg};
+use view::{Lab, Page};
+use view_player::PlayerMsg;
 
 const HEALTHY: &str = "at 0s timeout S1; end 1s";
 const WORKS: &str = "Writes can commit.";
 
 /// Runs the deferred work, as a browser does. Returns the number of slices.
-fn settle(store: &mut Store) -> usize {
+fn settle(lab: &mut Lab) -> usize {
     let mut slices = 0;
-    while store.has_deferred_work() {
-        store.resume_work();
+    while lab.has_deferred_work() {
+        lab.resume_work();
         slices += 1;
     }
     slices
 }
 
-fn deferring(lines: &str) -> Store {
-    let mut store = at_end(lines);
-    store.defer_work(true);
-    settle(&mut store);
-    store
+fn deferring(lines: &str) -> Lab {
+    let mut lab = at_end(lines);
+    lab.defer_work(true);
+    settle(&mut lab);
+    lab
 }
 
 fn crash(number: u8) -> Msg {
-    Msg::Act(ServerAction::Crash(NodeId::new(number).expect("a server")).into())
+    Msg::Player(PlayerMsg::Act(ServerAction::Crash(NodeId::new(number).expect("a server")).into()))
 }
 
 #[test]
@@ -43,12 +43,18 @@ fn deferred_work_ends_in_the_same_page() {
         let mut immediate = at_end(&lines);
         let mut deferred = deferring(&lines);
 
-        for msg in [crash(2), Msg::StepForward, Msg::Seek(Time::ms(700)), Msg::ToEnd, Msg::Undo] {
+        for msg in [
+            crash(2),
+            Msg::Player(PlayerMsg::StepForward),
+            Msg::Player(PlayerMsg::Seek(Time::ms(700))),
+            Msg::Player(PlayerMsg::ToEnd),
+            Msg::Undo,
+        ] {
             // The forecast of the previous moment is abandoned half done.
-            for store in [&mut immediate, &mut deferred] {
-                store.dispatch(Msg::StepBack);
-                store.resume_work();
-                store.dispatch(msg.clone());
+            for lab in [&mut immediate, &mut deferred] {
+                lab.dispatch(PlayerMsg::StepBack);
+                lab.resume_work();
+                lab.dispatch(msg.clone());
             }
             sliced += usize::from(settle(&mut deferred) > 1);
             assert_eq!(headline(&mut deferred), headline(&mut immediate), "{msg:?} in {lines}");
@@ -59,23 +65,23 @@ fn deferred_work_ends_in_the_same_page() {
 
 #[test]
 fn the_facts_come_before_the_forecast_and_offer_no_earlier_remedy() {
-    let mut store = deferring("at 0s timeout S1; at 1s set network loss 100%; end 2s");
-    let remedies = headline(&mut store).repairs;
+    let mut lab = deferring("at 0s timeout S1; at 1s set network loss 100%; end 2s");
+    let remedies = headline(&mut lab).repairs;
     assert!(!remedies.is_empty());
 
-    store.dispatch(Msg::Seek(Time::ms(900)));
-    let interim = headline(&mut store);
+    lab.dispatch(PlayerMsg::Seek(Time::ms(900)));
+    let interim = headline(&mut lab);
     assert!(interim.is_interim && interim.repairs.is_empty(), "{interim:?}");
     assert_eq!(interim.sentence, "S1 leads term 1, and 5 of 5 servers are up.");
 
-    settle(&mut store);
-    assert!(headline(&mut store).detail.contains(WORKS));
-    store.dispatch(crash(1));
-    assert!(headline(&mut store).sentence.starts_with("No server leads."));
+    settle(&mut lab);
+    assert!(headline(&mut lab).detail.contains(WORKS));
+    lab.dispatch(crash(1));
+    assert!(headline(&mut lab).sentence.starts_with("No server leads."));
 
-    store.dispatch(crash(2));
-    store.dispatch(crash(3));
-    assert_eq!(headline(&mut store).repairs, []);
+    lab.dispatch(crash(2));
+    lab.dispatch(crash(3));
+    assert_eq!(headline(&mut lab).repairs, []);
 }
 
 #[test]
@@ -83,11 +89,11 @@ fn a_forecast_adds_to_the_facts_and_replaces_none() {
     let mut added = 0;
     for seed in 0..test_scale::count(400).max(60) {
         let lines = crate::support::clusters::random_cluster(seed);
-        let mut store = deferring(&lines);
-        let facts = Health::of(store.timeline().world());
-        let facts = StateReport::of_facts(&facts, store.language());
+        let mut lab = deferring(&lines);
+        let facts = Health::of(lab.player().timeline().world());
+        let facts = StateReport::of_facts(&facts, lab.player().language);
 
-        let shown = headline(&mut store);
+        let shown = headline(&mut lab);
         if shown.definition.is_none() {
             assert_eq!(shown.sentence, facts.sentence, "{lines}");
             assert!(shown.detail.starts_with(&facts.second_fact), "{lines}: {shown:?}");
@@ -103,58 +109,61 @@ fn a_fault_that_the_facts_do_not_count_withdraws_the_promise() {
     for fault in
         ["set network loss 100%", "link all loss 100%", "link all latency 2s", "clock S2 900%"]
     {
-        let mut store = deferring(&format!(
+        let mut lab = deferring(&format!(
             "at 0s timeout S1; at 0s link S1->S2 latency 30ms; at 1s {fault}; end 1001ms"
         ));
-        store.dispatch(Msg::Seek(Time::ms(900)));
-        settle(&mut store);
-        assert!(headline(&mut store).detail.contains(WORKS));
+        lab.dispatch(PlayerMsg::Seek(Time::ms(900)));
+        settle(&mut lab);
+        assert!(headline(&mut lab).detail.contains(WORKS));
 
-        store.dispatch(Msg::ToEnd);
-        assert!(!headline(&mut store).detail.contains("commit"), "{fault}");
+        lab.dispatch(PlayerMsg::ToEnd);
+        assert!(!headline(&mut lab).detail.contains("commit"), "{fault}");
     }
 }
 
 #[test]
 fn a_sentence_that_stays_true_does_not_flicker() {
-    let mut store = deferring(HEALTHY);
+    let mut lab = deferring(HEALTHY);
     let mut forecasts = 0;
-    for msg in [crash(3), Msg::Undo].into_iter().chain(std::iter::repeat_n(Msg::StepForward, 60)) {
-        store.dispatch(msg);
-        assert!(headline(&mut store).detail.contains(WORKS));
-        forecasts += usize::from(settle(&mut store) > 0);
+    for msg in [crash(3), Msg::Undo]
+        .into_iter()
+        .chain(std::iter::repeat_n(Msg::Player(PlayerMsg::StepForward), 60))
+    {
+        lab.dispatch(msg);
+        assert!(headline(&mut lab).detail.contains(WORKS));
+        forecasts += usize::from(settle(&mut lab) > 0);
     }
     assert!(forecasts > 3, "{forecasts}");
 }
 
 #[test]
 fn a_run_that_plays_faster_than_its_forecasts_still_gets_them() {
-    let mut store = deferring(HEALTHY);
-    store.dispatch(Msg::SetSpeed(u8::MAX));
-    store.dispatch(Msg::PlayOrPause);
+    let mut lab = deferring(HEALTHY);
+    lab.dispatch(PlayerMsg::SetSpeed(u8::MAX));
+    lab.dispatch(PlayerMsg::PlayOrPause);
     for number in [2, 3, 4] {
-        store.dispatch(crash(number));
+        lab.dispatch(crash(number));
     }
-    assert!(store.is_moving() && headline(&mut store).is_interim);
+    assert!(lab.player().is_moving() && headline(&mut lab).is_interim);
 
     for _ in 0..60 {
-        store.resume_work();
-        store.dispatch(Msg::Tick(100.0));
+        lab.resume_work();
+        lab.dispatch(PlayerMsg::Tick(100.0));
     }
-    let shown = headline(&mut store);
+    let shown = headline(&mut lab);
     assert!(shown.has_forecast() && shown.detail.contains("No write commits"), "{shown:?}");
 }
 
-fn editor(store: &mut Store) -> EditorView {
-    Page::of(store, false).editor.expect("the editor").as_ref().clone()
+fn editor(lab: &mut Lab) -> EditorView {
+    Page::of(lab, false).editor.expect("the editor").as_ref().clone()
 }
 
 /// Opens the editor with five logs of this length.
-fn edit_logs(store: &mut Store, length: usize) {
+fn edit_logs(lab: &mut Lab, length: usize) {
     let rows: Vec<String> = (1..=5).map(|id| format!("S{id}:{}", " 1".repeat(length))).collect();
-    store.dispatch(Msg::Table(TableMsg::Open));
-    store.dispatch(Msg::Table(TableMsg::Paste(rows.join("\n"))));
-    settle(store);
+    lab.dispatch(Msg::Table(TableMsg::Open));
+    lab.dispatch(Msg::Table(TableMsg::Paste(rows.join("\n"))));
+    settle(lab);
 }
 
 const KEYS: [&str; 8] = ["ArrowRight", "7", "ArrowDown", "Backspace", "End", "2", "ArrowUp", "?"];
@@ -204,47 +213,52 @@ fn a_small_table_has_its_answers_at_once() {
 
 #[test]
 fn no_fix_is_offered_while_no_earlier_forecast_has_been_shown() {
-    let mut store = deferring("at 0s timeout S1; at 1s crash S2 S3; end 2s");
-    store.dispatch(crash(4));
-    headline(&mut store);
-    while store.has_deferred_work() {
-        store.resume_work();
+    let mut lab = deferring("at 0s timeout S1; at 1s crash S2 S3; end 2s");
+    lab.dispatch(crash(4));
+    headline(&mut lab);
+    while lab.has_deferred_work() {
+        lab.resume_work();
     }
 
-    store.dispatch(crash(5));
-    let interim = headline(&mut store);
+    lab.dispatch(crash(5));
+    let interim = headline(&mut lab);
     assert!(interim.is_interim && interim.repairs.is_empty(), "{interim:?}");
 
-    settle(&mut store);
-    assert!(!headline(&mut store).repairs.is_empty());
+    settle(&mut lab);
+    assert!(!headline(&mut lab).repairs.is_empty());
 }
 
 #[test]
 fn computing_a_page_changes_nothing() {
-    let mut store = deferring("at 0s timeout S1; at 500ms put x 1; end 1s");
+    let mut lab = deferring("at 0s timeout S1; at 500ms put x 1; end 1s");
     let keys = KEYS.map(|key| Msg::Table(TableMsg::Key(key.to_owned())));
-    let msgs =
-        [crash(2), Msg::Seek(Time::ms(700)), Msg::PlayOrPause, Msg::Tick(16.0), Msg::PlayOrPause];
+    let msgs = [
+        crash(2),
+        Msg::Player(PlayerMsg::Seek(Time::ms(700))),
+        Msg::Player(PlayerMsg::PlayOrPause),
+        Msg::Player(PlayerMsg::Tick(16.0)),
+        Msg::Player(PlayerMsg::PlayOrPause),
+    ];
 
     for (position, msg) in msgs.iter().chain(&keys).enumerate() {
         if position == msgs.len() {
-            edit_logs(&mut store, 30);
+            edit_logs(&mut lab, 30);
         }
-        store.dispatch(msg.clone());
+        lab.dispatch(msg.clone());
 
-        let before = format!("{store:?}");
-        let _ = Page::of(&mut store, true);
-        assert!(format!("{store:?}") == before, "after {msg:?}");
+        let before = format!("{lab:?}");
+        let _ = Page::of(&lab, true);
+        assert!(format!("{lab:?}") == before, "after {msg:?}");
     }
 }
 
 #[test]
 fn a_message_requests_the_deferred_work_without_a_page() {
-    let mut store = deferring(HEALTHY);
-    store.dispatch(crash(1));
-    assert!(store.has_deferred_work());
+    let mut lab = deferring(HEALTHY);
+    lab.dispatch(crash(1));
+    assert!(lab.has_deferred_work());
 
-    edit_logs(&mut store, 30);
-    store.dispatch(Msg::Table(TableMsg::Key("7".to_owned())));
-    assert!(store.has_deferred_work());
+    edit_logs(&mut lab, 30);
+    lab.dispatch(Msg::Table(TableMsg::Key("7".to_owned())));
+    assert!(lab.has_deferred_work());
 }

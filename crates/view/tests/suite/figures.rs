@@ -1,12 +1,12 @@
 //! Figures that their reader operates: tasks with buttons, and faults in recordings.
 
 use sim::Time;
-use view::embed::EmbedOptions;
-use view::msg::{Msg, StageClick};
-use view::queries::{HostCommand, HostRequest};
-use view::store::Store;
-use view::words::Language;
-use view::{FigureMsg, Page, TaskView};
+use view_figure::embed::EmbedOptions;
+use view_figure::queries::{HostCommand, HostRequest};
+use view_figure::{Figure, FigureMsg, FigurePage, TaskView};
+use view_player::PlayerMsg;
+use view_player::stage::StageClick;
+use view_player::words::Language;
 
 const TASKS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/lessons/tasks");
 const FRAME_MS: u32 = 20;
@@ -15,50 +15,50 @@ fn text(name: &str) -> String {
     std::fs::read_to_string(format!("{TASKS}/{name}.raft")).expect(name)
 }
 
-fn embed(options: &str, run: &str) -> Store {
+fn embed(options: &str, run: &str) -> Figure {
     let options = EmbedOptions::of(&format!("embed&{options}")).expect("an embed");
-    Store::embedded("", run, options, Language::ENGLISH)
+    Figure::open("", run, options, Language::ENGLISH)
 }
 
-fn press(store: &mut Store, button: usize) -> Result<(), String> {
+fn press(figure: &mut Figure, button: usize) -> Result<(), String> {
     let request = HostRequest { id: 1, command: HostCommand::Click, argument: button.to_string() };
-    for msg in request.messages(store)? {
-        store.dispatch(msg);
+    for msg in request.messages(figure.frame(), figure.player())? {
+        figure.dispatch(msg);
     }
     Ok(())
 }
 
 /// Plays until the figure rests, and returns the milliseconds that this takes on a screen.
-fn rest(store: &mut Store) -> u32 {
+fn rest(figure: &mut Figure) -> u32 {
     let mut ms = 0;
-    while store.is_moving() && ms < 60_000 {
-        store.dispatch(Msg::Tick(FRAME_MS.into()));
+    while figure.player().is_moving() && ms < 60_000 {
+        figure.dispatch(PlayerMsg::Tick(FRAME_MS.into()));
         ms += FRAME_MS;
     }
     ms
 }
 
-fn task(store: &Store) -> TaskView {
-    TaskView::of(store).expect("a task")
+fn task(figure: &Figure) -> TaskView {
+    TaskView::of(figure.frame(), figure.player()).expect("a task")
 }
 
-fn caption(store: &mut Store) -> String {
-    Page::of(store, false).stage.expect("a stage").narration.main_text
+fn caption(figure: &mut Figure) -> String {
+    FigurePage::of(figure).stage.expect("a stage").narration.main_text
 }
 
 /// The winning sequences of up to four clicks, as letters.
-fn wins(store: &Store, clicks: &str) -> Vec<String> {
-    if task(store).won {
+fn wins(figure: &Figure, clicks: &str) -> Vec<String> {
+    if task(figure).won {
         return vec![clicks.to_owned()];
     }
     let mut all = Vec::new();
     for (button, letter) in "ABC".chars().enumerate() {
-        let mut next = store.clone();
+        let mut next = figure.clone();
         if clicks.len() < 4 && press(&mut next, button).is_ok() {
-            next.dispatch(Msg::Figure(FigureMsg::Skip));
+            next.dispatch(FigureMsg::Skip);
             assert_eq!(
-                next.timeline().world().digest(),
-                next.attempt().expect("a task").world().digest()
+                next.player().timeline().world().digest(),
+                next.frame().attempt().expect("a task").world().digest()
             );
             all.extend(wins(&next, &format!("{clicks}{letter}")));
         }
@@ -87,14 +87,14 @@ fn each_task_of_the_course_is_won_in_turns_of_a_few_seconds() {
         let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
         assert_eq!(scenario::check(&scenario::parse(&text).unwrap()), []);
 
-        let mut store = embed("", &text);
-        for letter in wins(&store, "")[0].bytes() {
-            press(&mut store, usize::from(letter - b'A')).unwrap();
-            assert_eq!(task(&store).status, task(&store).goal);
-            let ms = rest(&mut store);
+        let mut figure = embed("", &text);
+        for letter in wins(&figure, "")[0].bytes() {
+            press(&mut figure, usize::from(letter - b'A')).unwrap();
+            assert_eq!(task(&figure).status, task(&figure).goal);
+            let ms = rest(&mut figure);
             assert!((2_000..=12_000).contains(&ms), "{ms} ms: {text}");
         }
-        assert_eq!(task(&store).status, task(&store).conclusion);
+        assert_eq!(task(&figure).status, task(&figure).conclusion);
     }
 }
 
@@ -103,50 +103,55 @@ fn the_run_is_the_plain_scenario_of_the_clicks_at_any_click_rate() {
     let plain = "raft-scenario 1\nseed 72\nat 400ms put x 1\nat 642ms crash leader\nat 1042ms put x 2\nend 1442ms";
     let expected = scenario::play(&scenario::parse(plain).unwrap()).world.digest();
     for frames in [0, 7, 1_000] {
-        let mut store = embed("autoplay&loop&start=1ms&end=2ms", &text("survive"));
-        press(&mut store, 0).unwrap();
+        let mut figure = embed("autoplay&loop&start=1ms&end=2ms", &text("survive"));
+        press(&mut figure, 0).unwrap();
         for _ in 0..frames {
-            store.dispatch(Msg::Tick(16.0));
+            figure.dispatch(PlayerMsg::Tick(16.0));
         }
-        store.dispatch(Msg::SetEmbedOption("theme".into(), Some("dark".into())));
-        press(&mut store, 1).unwrap();
-        rest(&mut store);
-        assert_eq!(store.timeline().world().digest(), expected, "{frames}");
+        figure.dispatch(FigureMsg::SetOption("theme".into(), Some("dark".into())));
+        press(&mut figure, 1).unwrap();
+        rest(&mut figure);
+        assert_eq!(figure.player().timeline().world().digest(), expected, "{frames}");
     }
 }
 
 #[test]
 fn the_caption_follows_the_turn_and_a_useless_button_says_why() {
-    let mut store = embed("", &text("majority"));
-    assert_eq!(caption(&mut store), "S1 leads, but three servers are down.");
-    press(&mut store, 0).unwrap();
-    assert_eq!(caption(&mut store), "S1 is leader in term 1.");
-    rest(&mut store);
-    assert_eq!(caption(&mut store), "“put x 2” is on 2 of 5 servers, and needs 3.");
-    assert!(task(&store).buttons[0].disabled && press(&mut store, 0).unwrap_err().contains("sent"));
+    let mut figure = embed("", &text("majority"));
+    assert_eq!(caption(&mut figure), "S1 leads, but three servers are down.");
+    press(&mut figure, 0).unwrap();
+    assert_eq!(caption(&mut figure), "S1 is leader in term 1.");
+    rest(&mut figure);
+    assert_eq!(caption(&mut figure), "“put x 2” is on 2 of 5 servers, and needs 3.");
+    assert!(
+        task(&figure).buttons[0].disabled && press(&mut figure, 0).unwrap_err().contains("sent")
+    );
 
-    let mut store = embed("", &text("log-check"));
-    press(&mut store, 0).unwrap();
-    rest(&mut store);
-    assert_eq!(caption(&mut store), "S5 has 2 of the 3 votes that it needs.");
+    let mut figure = embed("", &text("log-check"));
+    press(&mut figure, 0).unwrap();
+    rest(&mut figure);
+    assert_eq!(caption(&mut figure), "S5 has 2 of the 3 votes that it needs.");
 }
 
 #[test]
 fn a_winning_turn_plays_out_and_the_next_click_starts_from_the_beginning() {
     let mut fresh = embed("", &text("three-and-two"));
-    let mut store = fresh.clone();
-    press(&mut store, 1).unwrap();
-    assert!(press(&mut store, 0).is_err() && !task(&store).won);
-    rest(&mut store);
-    assert!(task(&store).won);
+    let mut figure = fresh.clone();
+    press(&mut figure, 1).unwrap();
+    assert!(press(&mut figure, 0).is_err() && !task(&figure).won);
+    rest(&mut figure);
+    assert!(task(&figure).won);
 
-    for store in [&mut store, &mut fresh] {
-        press(store, 0).unwrap();
-        rest(store);
+    for figure in [&mut figure, &mut fresh] {
+        press(figure, 0).unwrap();
+        rest(figure);
     }
-    assert_eq!(store.timeline().world().digest(), fresh.timeline().world().digest());
-    assert!(!task(&store).won && task(&store).missed);
-    assert!(task(&store).status.starts_with("New try, from the start: West had three"));
+    assert_eq!(
+        figure.player().timeline().world().digest(),
+        fresh.player().timeline().world().digest()
+    );
+    assert!(!task(&figure).won && task(&figure).missed);
+    assert!(task(&figure).status.starts_with("New try, from the start: West had three"));
     assert!(task(&fresh).status.starts_with("West had three"));
 }
 
@@ -155,29 +160,29 @@ fn a_wrong_choice_says_what_is_true_now() {
     for (name, words) in
         [("three-and-two", "quorum"), ("figure-8", "“put x 2” is gone from the log on S2 S3 S4")]
     {
-        let mut store = embed("", &text(name));
-        press(&mut store, 0).unwrap();
-        rest(&mut store);
-        assert!(caption(&mut store).contains(words), "{}", caption(&mut store));
-        assert!(task(&store).status.ends_with("Start again with ↺."));
+        let mut figure = embed("", &text(name));
+        press(&mut figure, 0).unwrap();
+        rest(&mut figure);
+        assert!(caption(&mut figure).contains(words), "{}", caption(&mut figure));
+        assert!(task(&figure).status.ends_with("Start again with ↺."));
     }
 }
 
 #[test]
 fn at_a_dead_end_a_disabled_button_asks_to_start_again() {
-    let mut store = embed("", &text("three-and-two"));
-    press(&mut store, 0).unwrap();
-    rest(&mut store);
-    assert!(task(&store).stuck && task(&store).buttons[0].disabled);
-    assert!(press(&mut store, 0).unwrap_err().ends_with("Start again with ↺."));
+    let mut figure = embed("", &text("three-and-two"));
+    press(&mut figure, 0).unwrap();
+    rest(&mut figure);
+    assert!(task(&figure).stuck && task(&figure).buttons[0].disabled);
+    assert!(press(&mut figure, 0).unwrap_err().ends_with("Start again with ↺."));
 }
 
 #[test]
 fn a_write_that_a_hidden_no_op_replaces_is_reported_to_be_gone() {
-    let mut store = embed("", &text("heal"));
-    press(&mut store, 1).unwrap();
-    rest(&mut store);
-    let caption = caption(&mut store);
+    let mut figure = embed("", &text("heal"));
+    press(&mut figure, 1).unwrap();
+    rest(&mut figure);
+    let caption = caption(&mut figure);
     assert!(caption.contains("“put x 7” is gone from the log on S1 S2"), "{caption}");
 }
 
@@ -191,10 +196,10 @@ fn caption_after(earlier: &str, actions: &[&str]) -> String {
          at 1.06s\nnote Go on.\ngoal Write y.\nbutton Try\n{actions}\
          button Write\ndo put y 1 to S4\nwhen y = 1 committed\nend 1.31s\n"
     );
-    let mut store = embed("", &run);
-    press(&mut store, 0).expect("an enabled button");
-    rest(&mut store);
-    caption(&mut store)
+    let mut figure = embed("", &run);
+    press(&mut figure, 0).expect("an enabled button");
+    rest(&mut figure);
+    caption(&mut figure)
 }
 
 #[test]
@@ -226,11 +231,11 @@ fn a_turn_says_that_a_follower_rejected_its_write() {
 
 #[test]
 fn a_turn_says_that_its_request_was_rejected() {
-    let mut store = embed("", &text("learner"));
+    let mut figure = embed("", &text("learner"));
     for (button, is_rejected) in [(0, false), (1, true)] {
-        press(&mut store, button).unwrap();
-        rest(&mut store);
-        assert_eq!(caption(&mut store) == "S1 rejected the membership change.", is_rejected);
+        press(&mut figure, button).unwrap();
+        rest(&mut figure);
+        assert_eq!(caption(&mut figure) == "S1 rejected the membership change.", is_rejected);
     }
 }
 
@@ -262,48 +267,46 @@ fn a_wrong_choice_that_is_incomplete_or_never_shown_is_reported() {
 #[test]
 fn start_again_and_a_link_give_the_same_task_and_another_run_has_none() {
     let start = embed("", &text("survive"));
-    let mut store = start.clone();
-    press(&mut store, 0).unwrap();
-    rest(&mut store);
-    let linked = embed("", &start.link().unwrap());
-    store.dispatch(Msg::Figure(FigureMsg::StartAgain));
-    for again in [&store, &linked] {
-        assert_eq!(again.timeline().world().digest(), start.timeline().world().digest());
+    let mut figure = start.clone();
+    press(&mut figure, 0).unwrap();
+    rest(&mut figure);
+    let linked = embed("", &start.player().link().unwrap());
+    figure.dispatch(FigureMsg::StartAgain);
+    for again in [&figure, &linked] {
+        assert_eq!(
+            again.player().timeline().world().digest(),
+            start.player().timeline().world().digest()
+        );
         assert_eq!(wins(again, ""), wins(&start, ""));
     }
 
-    store.dispatch(Msg::OpenFragment("servers=3".into()));
-    let page = Page::of(&mut store, false);
-    assert!(
-        !page.chrome.embed.as_ref().unwrap().has_task
-            && page.chrome.embed.as_ref().unwrap().has_controls
-    );
+    figure.dispatch(FigureMsg::Open("servers=3".into()));
+    let page = FigurePage::of(&figure);
+    assert!(!page.frame.has_task && page.frame.has_controls);
 }
 
 #[test]
 fn a_readers_fault_plays_past_the_end_and_a_hosts_does_not() {
-    let mut store = embed("panels=stage&start=400ms&end=430ms&autoplay", "lesson/way-of-a-command");
-    rest(&mut store);
-    let leader = store.timeline().world().leader().unwrap();
+    let mut figure =
+        embed("panels=stage&start=400ms&end=430ms&autoplay", "lesson/way-of-a-command");
+    rest(&mut figure);
+    let leader = figure.player().timeline().world().leader().unwrap();
 
-    let mut hosted = store.clone();
-    hosted.dispatch(Msg::Act(sim::ServerAction::Crash(leader).into()));
-    assert_eq!((rest(&mut hosted), hosted.timeline().now()), (0, Time::ms(430)));
+    let mut hosted = figure.clone();
+    hosted.dispatch(PlayerMsg::Act(sim::ServerAction::Crash(leader).into()));
+    assert_eq!((rest(&mut hosted), hosted.player().timeline().now()), (0, Time::ms(430)));
 
-    let before = store.action_count();
-    store.dispatch(Msg::ClickStage(StageClick::Server(leader)));
-    store.dispatch(store.follow_up(before).unwrap());
-    assert!(
-        rest(&mut store) <= 12_000
-            && Page::of(&mut store, false).chrome.embed.as_ref().unwrap().can_start_again
-    );
-    assert!(store.timeline().world().leader().is_some_and(|new| new != leader));
+    let before = figure.player().action_count;
+    figure.dispatch(FigureMsg::ClickStage(StageClick::Server(leader)));
+    figure.dispatch(figure.frame().follow_up(figure.player(), before).unwrap());
+    assert!(rest(&mut figure) <= 12_000 && FigurePage::of(&figure).frame.can_start_again);
+    assert!(figure.player().timeline().world().leader().is_some_and(|new| new != leader));
 
-    store.dispatch(Msg::Figure(FigureMsg::StartAgain));
-    store.dispatch(Msg::PlayOrPause);
-    rest(&mut store);
+    figure.dispatch(FigureMsg::StartAgain);
+    figure.dispatch(PlayerMsg::PlayOrPause);
+    rest(&mut figure);
     assert_eq!(
-        (store.timeline().now(), store.timeline().world().leader()),
+        (figure.player().timeline().now(), figure.player().timeline().world().leader()),
         (Time::ms(430), Some(leader))
     );
 }
@@ -324,8 +327,8 @@ fn a_fitted_span_takes_two_to_twelve_seconds() {
 
 #[test]
 fn a_stage_suggests_no_conflict_for_an_entry_that_paxos_relabels() {
-    let mut store = embed("panels=stage", "lesson/short-log-leads;step.4");
-    let stage = Page::of(&mut store, false).stage.unwrap().narration.scene.stage;
+    let figure = embed("panels=stage", "lesson/short-log-leads;step.4");
+    let stage = FigurePage::of(&figure).stage.unwrap().narration.scene.stage;
     let leader = stage.leader().unwrap();
     let entries = stage.servers.iter().flat_map(|server| &server.log);
     let relabelled: Vec<_> = entries
@@ -346,10 +349,10 @@ fn the_stage_shows_a_lease_exactly_while_it_serves_reads() {
             "raft-scenario 1\nraft stickiness on\nraft lease-reads on\nat 0us timeout S1\n\
              at 400ms cut S1<->all\nat {ms}ms read x lease to S1"
         );
-        let mut store = embed(&format!("panels=stage&start={ms}ms"), &run);
+        let figure = embed(&format!("panels=stage&start={ms}ms"), &run);
         let is_served =
-            scenario::holds("request 1 acknowledged", store.timeline().world()).unwrap();
-        let stage = Page::of(&mut store, false).stage.unwrap().narration.scene.stage;
+            scenario::holds("request 1 acknowledged", figure.player().timeline().world()).unwrap();
+        let stage = FigurePage::of(&figure).stage.unwrap().narration.scene.stage;
         assert_eq!(stage.servers[0].note().contains("lease"), is_served, "{ms}");
         seen.push(is_served);
     }
@@ -359,59 +362,61 @@ fn the_stage_shows_a_lease_exactly_while_it_serves_reads() {
 #[test]
 fn a_dead_end_is_reported_although_a_button_still_works() {
     for (button, is_dead_end) in [(0, true), (1, false)] {
-        let mut store = embed("", &text("lose-a-write"));
-        press(&mut store, button).unwrap();
-        rest(&mut store);
-        assert_eq!((task(&store).stuck, task(&store).buttons[2].disabled), (is_dead_end, false));
+        let mut figure = embed("", &text("lose-a-write"));
+        press(&mut figure, button).unwrap();
+        rest(&mut figure);
+        assert_eq!((task(&figure).stuck, task(&figure).buttons[2].disabled), (is_dead_end, false));
     }
 }
 
 #[test]
 fn the_reply_to_the_first_click_is_shown() {
-    let mut store = embed("", &text("stale-read"));
-    press(&mut store, 1).unwrap();
-    rest(&mut store);
-    let cards = Page::of(&mut store, false).stage.unwrap().narration.scene.clients.unwrap().cards;
+    let mut figure = embed("", &text("stale-read"));
+    press(&mut figure, 1).unwrap();
+    rest(&mut figure);
+    let cards = FigurePage::of(&figure).stage.unwrap().narration.scene.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[1].request.contains("x = 9"), "{cards:?}");
 }
 
 #[test]
 fn the_player_of_a_step_has_its_details_and_a_scrubber_that_spans_its_clip() {
     for (lesson, step) in [("way-of-a-command", 4), ("snapshots", 5), ("conflicting-logs", 4)] {
-        let mut shown = crate::support::open_any(&format!("lesson/{lesson};step.{step}"));
-        rest(&mut shown);
-        let end = shown.timeline().now();
+        let shown = crate::support::at_rest(crate::support::open_any(&format!(
+            "lesson/{lesson};step.{step}"
+        )));
+        let end = shown.player().timeline().now();
         let start = Time(end.0 - 20_000);
         let options = format!("panels=stage&start={start}&end={end}&autoplay");
         let mut played = embed(&options, &format!("lesson/{lesson};figure.{step}"));
         rest(&mut played);
 
-        let [shown, played] = [shown, played].map(|mut store| Page::of(&mut store, false));
-        let scrubber = &played.chrome.embed.as_ref().unwrap();
-        assert_eq!((scrubber.from, scrubber.to), (start, end));
-        let [shown, played] = [shown, played].map(|page| {
-            let stage = page.stage.clone().unwrap().narration.scene.stage;
-            let notes: Vec<_> =
-                stage.servers.into_iter().map(|it| (it.note(), it.next_row, it.log)).collect();
-            (
-                stage.size,
-                notes,
-                page.stage.as_ref().unwrap().narration.scene.hides_candidate_lane,
-                page.run.pinned,
-            )
-        });
+        let shown = view::Page::of(&shown, false);
+        let played = FigurePage::of(&played);
+        assert_eq!((played.frame.from, played.frame.to), (start, end));
+        let shown_pins = shown.stage.as_ref().unwrap().pinned.clone();
+        let [shown, played] =
+            [(shown.stage, shown_pins), (played.stage, played.pinned)].map(|(stage, pins)| {
+                let scene = stage.unwrap().narration.scene;
+                let notes: Vec<_> = scene
+                    .stage
+                    .servers
+                    .into_iter()
+                    .map(|it| (it.note(), it.next_row, it.log))
+                    .collect();
+                (scene.stage.size, notes, scene.hides_candidate_lane, pins)
+            });
         assert_eq!(played, shown, "{lesson}");
     }
 }
 
 #[test]
 fn a_stale_value_is_shown_beside_a_pending_read() {
-    let mut store = embed("", &text("stale-read"));
+    let mut figure = embed("", &text("stale-read"));
     for button in [0, 1] {
-        press(&mut store, button).unwrap();
-        rest(&mut store);
+        press(&mut figure, button).unwrap();
+        rest(&mut figure);
     }
-    let cards = Page::of(&mut store, false).stage.unwrap().narration.scene.clients.unwrap().cards;
+    let cards = FigurePage::of(&figure).stage.unwrap().narration.scene.clients.unwrap().cards;
     assert!(cards[0].request.contains("x = 1") && cards[0].outcome.contains("stale"), "{cards:?}");
 }
 

@@ -3,10 +3,10 @@
 
 use raft::NodeId;
 use sim::RoleKind;
-use view::choice::Theme;
 use view::first_screen::{ButtonKind, FirstScreen, FirstScreenView, Msg};
-use view::stage::Lane;
-use view::words::Language;
+use view_player::choice::Theme;
+use view_player::stage::Lane;
+use view_player::words::Language;
 
 fn start() -> FirstScreen {
     FirstScreen::new(Language::ENGLISH, Theme::System)
@@ -95,8 +95,9 @@ fn a_value_travels_to_three_servers_before_it_is_saved_and_waits_while_nobody_le
     for _ in 0..2_000 {
         let view = FirstScreenView::of(&start);
         if view.value == Some((2, true)) {
-            let has =
-                |it: &&view::stage::StageServer| it.log.iter().any(|entry| entry.text == "x = 2");
+            let has = |it: &&view_player::stage::StageServer| {
+                it.log.iter().any(|entry| entry.text == "x = 2")
+            };
             min = min.min(view.stage.servers.iter().filter(has).count());
             break;
         }
@@ -224,13 +225,17 @@ fn check(start: &FirstScreen, view: &FirstScreenView) {
     let whole = view.sentence.join(" ");
     if let Some((_, value)) = whole.split_once("x is still ") {
         let value = &value[..1];
-        assert_eq!(view::stage::saved(start.playback(), "x").as_deref(), Some(value), "{whole}");
+        assert_eq!(
+            view_player::stage::saved(start.playback(), "x").as_deref(),
+            Some(value),
+            "{whole}"
+        );
         let is_everywhere =
-            world.servers().iter().all(|it| view::stage::has(it.node(), "x", value));
+            world.servers().iter().all(|it| view_player::stage::has(it.node(), "x", value));
         assert!(is_everywhere || !whole.contains("every server"), "{whole}");
     }
     if let Some((value, true)) = view.value {
-        let saved = view::stage::saved(start.playback(), "x");
+        let saved = view_player::stage::saved(start.playback(), "x");
         assert_eq!(saved, Some(value.to_string()), "{text}");
     }
 }

@@ -7,7 +7,7 @@ use raft::{Body, LogPosition, NodeId, Rule};
 use sim::story::{Row, Step};
 use sim::{RoleKind, Run, Script, Server, Time};
 use std::collections::{BTreeMap, BTreeSet};
-use view::words::Language;
+use view_player::words::Language;
 
 /// An election that its candidate did not win.
 #[derive(Debug, Default)]
@@ -165,7 +165,7 @@ fn judge_overwrites(text: &str, entries: &BTreeSet<LogPosition>, facts: &Facts) 
 
 fn story(lines: &str) -> Vec<String> {
     let store = at_end(lines);
-    let narrator = Narrator::of_run(store.timeline(), Language::ENGLISH);
+    let narrator = Narrator::of_run(store.player().timeline(), Language::ENGLISH);
     narrator.rows(usize::MAX).iter().rev().map(|row| narrator.sentence(row)).collect()
 }
 
@@ -181,7 +181,7 @@ fn every_folded_row_is_true_of_each_of_its_servers() {
         }
 
         let store = at_end(&lines);
-        let timeline = store.timeline();
+        let timeline = store.player().timeline();
         let facts = facts(timeline.branch().script(), timeline.now());
         let narrator = Narrator::of_run(timeline, Language::ENGLISH);
         for row in narrator.rows(usize::MAX) {

@@ -1,34 +1,34 @@
 //! The forecast in the sentence, judged by a continuation that is ten times as long.
 
 use crate::support::clusters::{Truth, random_cluster, truth};
-use crate::support::{at_end, headline, open};
+use crate::support::{WithRun, at_end, headline, open};
 use sim::Time;
-use view::choice::Theme;
 use view::msg::Msg;
-use view::store::Store;
 use view::tools::ToolSet;
-use view::words::Language;
-use view::{Page, Toolbox};
+use view::{Lab, Page, Toolboxes};
+use view_player::PlayerMsg;
+use view_player::choice::Theme;
+use view_player::words::Language;
 
 fn clusters() -> impl Iterator<Item = [&'static str; 3]> {
     let lines = include_str!("clusters.txt").lines().skip(1);
     lines.map(|line| line.splitn(3, ' ').collect::<Vec<_>>().try_into().expect("three columns"))
 }
 
-fn cluster(name: &str) -> Store {
+fn cluster(name: &str) -> Lab {
     at_end(clusters().find(|it| it[0] == name).expect("a cluster")[2])
 }
 
-fn is_called_healthy(store: &mut Store) -> bool {
-    let shown = headline(store);
+fn is_called_healthy(lab: &mut Lab) -> bool {
+    let shown = headline(lab);
     format!("{} {}", shown.sentence, shown.detail).to_lowercase().contains("writes can commit")
 }
 
 /// The outcome after a click on the first button, if there is one.
-fn after_first_button(store: &mut Store) -> Option<Truth> {
-    let (_, msg) = headline(store).repairs.into_iter().next()?;
-    store.dispatch(msg);
-    Some(truth(store.timeline().world()))
+fn after_first_button(lab: &mut Lab) -> Option<Truth> {
+    let (_, msg) = headline(lab).repairs.into_iter().next()?;
+    lab.dispatch(msg);
+    Some(truth(lab.player().timeline().world()))
 }
 
 #[test]
@@ -36,14 +36,18 @@ fn after_first_button(store: &mut Store) -> Option<Truth> {
 fn no_odd_cluster_misleads_and_the_first_button_repairs_most() {
     let mut unrepaired = Vec::new();
     for [name, expected, lines] in clusters().filter(|it| !it[2].contains("manual on")) {
-        let mut store = at_end(lines);
+        let mut lab = at_end(lines);
         let works = expected == "works";
-        assert_eq!(truth(store.timeline().world()) == Truth::Works, works, "the oracle on {name}");
-        assert_eq!(is_called_healthy(&mut store), works, "{name}: {:?}", headline(&mut store));
+        assert_eq!(
+            truth(lab.player().timeline().world()) == Truth::Works,
+            works,
+            "the oracle on {name}"
+        );
+        assert_eq!(is_called_healthy(&mut lab), works, "{name}: {:?}", headline(&mut lab));
         if expected == "stuck" {
-            assert!(headline(&mut store).detail.contains(" write commits"), "{name}");
+            assert!(headline(&mut lab).detail.contains(" write commits"), "{name}");
         }
-        if !works && after_first_button(&mut store) != Some(Truth::Works) {
+        if !works && after_first_button(&mut lab) != Some(Truth::Works) {
             unrepaired.push(name);
         }
     }
@@ -60,9 +64,9 @@ fn clusters_that_are_called_healthy_work_and_those_that_work_are_called_healthy(
     // The thresholds were chosen on the seeds below this one.
     let first_seed = 100_000;
     for seed in first_seed..first_seed + test_scale::count(2_000).max(400) {
-        let mut store = at_end(&random_cluster(seed));
-        let counts = if is_called_healthy(&mut store) { &mut healthy } else { &mut others };
-        counts[truth(store.timeline().world()) as usize] += 1;
+        let mut lab = at_end(&random_cluster(seed));
+        let counts = if is_called_healthy(&mut lab) { &mut healthy } else { &mut others };
+        counts[truth(lab.player().timeline().world()) as usize] += 1;
     }
 
     println!("works, unstable, stuck: called healthy {healthy:?}, others {others:?}");
@@ -82,9 +86,9 @@ fn a_disruptive_server_is_named_and_both_remedies_work() {
     let labels: Vec<_> = shown.repairs.iter().map(|it| it.0.as_str()).collect();
     assert_eq!(labels, ["Heal the network", "Enable pre-vote"]);
     for (_, msg) in shown.repairs {
-        let mut store = cluster("deaf-follower");
-        store.dispatch(msg);
-        assert_eq!(truth(store.timeline().world()), Truth::Works);
+        let mut lab = cluster("deaf-follower");
+        lab.dispatch(msg);
+        assert_eq!(truth(lab.player().timeline().world()), Truth::Works);
     }
 }
 
@@ -95,12 +99,12 @@ fn a_remedy_has_only_the_faults_that_matter_and_is_one_change() {
     for (lines, label) in
         [(few.to_owned(), "Fix 2 faults"), (format!("servers 25; {crashes}"), "Fix 3 faults")]
     {
-        let mut store = at_end(&format!("{lines}end 1s"));
-        let before = headline(&mut store);
+        let mut lab = at_end(&format!("{lines}end 1s"));
+        let before = headline(&mut lab);
         assert_eq!(before.repairs[0].0, label);
-        assert_eq!(after_first_button(&mut store), Some(Truth::Works));
-        store.dispatch(Msg::Undo);
-        assert_eq!(headline(&mut store), before);
+        assert_eq!(after_first_button(&mut lab), Some(Truth::Works));
+        lab.dispatch(Msg::Undo);
+        assert_eq!(headline(&mut lab), before);
     }
 }
 
@@ -141,7 +145,7 @@ fn a_pending_request_says_its_fate() {
         ("latency-later", "; will be answered"),
         ("no-noop-read", "commits an entry of its own term; no result in the next 3 s"),
     ] {
-        let client = Page::of(&mut cluster(name), false).run.client;
+        let client = Page::of(&cluster(name), false).run().client.clone();
         let hint = client.hint(&client.requests[0]).cloned();
         assert!(hint.as_ref().is_some_and(|it| it.ends_with(fate)), "{name}: {hint:?}");
     }
@@ -153,21 +157,21 @@ fn a_moment_has_one_text_however_it_is_reached_and_the_run_is_unchanged() {
         let lines = random_cluster(seed)
             .replace("at 300ms", "at 100ms trouble 400ms crashes links; at 300ms");
         let mut played = open(&format!("raft-scenario 1\n{}", lines.replace("; ", "\n")));
-        played.dispatch(Msg::SetSpeed(30));
+        played.dispatch(PlayerMsg::SetSpeed(30));
         for _ in 0..15 {
-            played.dispatch(Msg::Tick(97.0));
+            played.dispatch(PlayerMsg::Tick(97.0));
         }
-        played.dispatch(Msg::StepBack);
-        played.dispatch(Msg::CloseViolation);
+        played.dispatch(PlayerMsg::StepBack);
+        played.dispatch(PlayerMsg::CloseViolation);
 
         // A link whose digest differs from its run's opens with a notice, which `open` rejects.
         let expected = headline(&mut open(&played.link().expect("a link")));
         assert_eq!(headline(&mut played), expected, "seed {seed}");
 
-        let record = played.timeline().record();
-        played.dispatch(Msg::Seek(Time::ms(4_000)));
+        let record = played.player().timeline().record();
+        played.dispatch(PlayerMsg::Seek(Time::ms(4_000)));
         headline(&mut played);
-        played.dispatch(Msg::SeekRecord(record));
+        played.dispatch(PlayerMsg::SeekRecord(record));
         assert_eq!(headline(&mut played), expected, "seed {seed}");
     }
 }
@@ -176,15 +180,15 @@ fn a_moment_has_one_text_however_it_is_reached_and_the_run_is_unchanged() {
 fn without_a_result_the_sentence_promises_nothing() {
     let run = "servers=3&seed=7&at=1s";
     let mut unloaded =
-        Store::open_with("", run, Language::ENGLISH, Theme::Light, Toolbox::default());
+        Lab::open_with("", run, Language::ENGLISH, Theme::Light, Toolboxes::default());
     let over_budget = at_end("heartbeat 200us; end 400ms");
     let manual = at_end("at 400ms set manual on; end 400ms");
-    for mut store in [unloaded.clone(), over_budget, manual, open("lesson/cut-off-leader")] {
-        let shown = headline(&mut store);
+    for mut lab in [unloaded.clone(), over_budget, manual, open("lesson/cut-off-leader")] {
+        let shown = headline(&mut lab);
         let text = format!("{} {}", shown.sentence, shown.detail);
         assert!(text.contains("servers are up") && !text.contains("commit"), "{text}");
     }
 
-    assert_eq!(unloaded.install(ToolSet::card().toolbox), []);
+    assert_eq!(unloaded.install(ToolSet::from(view_player::tools::ToolSet::card()).toolbox), []);
     assert!(is_called_healthy(&mut unloaded));
 }

@@ -1,11 +1,11 @@
 //! The stage draws any partition as groups.
 
 use crate::support::at_end;
-use view::stage::{Scene, Stage, StageMark, StageSize, captioned, marks};
+use view_player::stage::{Scene, Stage, StageMark, StageSize, captioned, marks};
 
 fn stage_of(lines: &str) -> Scene {
     let store = at_end(lines);
-    let (scene, _) = captioned(&store, StageSize::small(0));
+    let (scene, _) = captioned(store.player(), StageSize::small(0));
     scene
 }
 
@@ -85,7 +85,7 @@ fn the_legend_of_the_links_moves_below_a_stage_with_a_leader_on_each_side() {
 #[test]
 fn the_first_screens_stage_keeps_each_server_in_the_column_of_its_number() {
     let store = at_end("at 0us partition S1 S5 | S2 S3 S4; end 2ms");
-    assert_eq!(drawn(&Stage::of(store.playback())), "S1 S2 S3 S4 S5");
+    assert_eq!(drawn(&Stage::of(&store.player().playback)), "S1 S2 S3 S4 S5");
 }
 
 #[test]

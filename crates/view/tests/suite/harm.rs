@@ -1,7 +1,7 @@
 //! The counterexample of a safety rule ends where a client is harmed, and its story leads there from the mistake.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::open;
+use crate::support::{WithRun, open};
 use crate::walkthrough::watch;
 use raft::{Guarantee, Rule, RuleSet};
 use scenario::{Claim, corpus};
@@ -10,7 +10,8 @@ use sim_search::history::{self, Verdict};
 use view::Page;
 use view::msg::Msg;
 use view::tools::SettingsMsg;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 
 /// The rules whose run ends at an internal property. `docs/rules.md` says what each shows.
 const WITHOUT_HARM: [&str; 2] = ["current-term-only", "drops-log"];
@@ -71,18 +72,18 @@ fn it_plays_to_the_harm_at_once_and_tells_a_short_story_with_the_mistake() {
     for (rule, at, property) in harms() {
         let mut store = open("");
         store.dispatch(Msg::Settings(SettingsMsg::RunWithout(rule)));
-        while store.is_moving() && store.timeline().now() <= at {
-            store.dispatch(Msg::Tick(100.0));
+        while store.player().is_moving() && store.player().timeline().now() <= at {
+            store.dispatch(PlayerMsg::Tick(100.0));
         }
-        assert_eq!(store.timeline().now(), at, "{}", rule.id());
+        assert_eq!(store.player().timeline().now(), at, "{}", rule.id());
 
         // Only the run's first violation takes precedence over the harm.
-        let world = store.timeline().world();
-        let chain = store.timeline().causal_chain(world.record().number).unwrap();
+        let world = store.player().timeline().world();
+        let chain = store.player().timeline().causal_chain(world.record().number).unwrap();
         let is_first = world.violations()[0] == (chain.record, chain.violation);
         assert!(chain.violation.property == property || is_first, "{}", rule.id());
 
-        let rows = Page::of(&mut store, false).run.causes.unwrap().rows.clone();
+        let rows = Page::of(&store, false).run().why.causes.clone().unwrap().rows.clone();
         let mut skipped = rows.iter().filter_map(|row| row.skipped_rule.as_ref());
         let names_write = rows.iter().any(|row| row.headline.contains(" was acknowledged at "));
         assert!(names_write, "{}: {rows:#?}", rule.id());
@@ -95,7 +96,7 @@ fn its_walkthrough_has_the_mistake_once_and_ends_with_the_harm_alone() {
     for (rule, at, _) in test_scale::sample(harms()) {
         let mut store = open("");
         store.dispatch(Msg::Settings(SettingsMsg::RunWithout(rule)));
-        store.dispatch(Msg::Seek(at));
+        store.dispatch(PlayerMsg::Seek(at));
         let notes = watch(&mut open(&store.link().unwrap()));
 
         let instead = Language::ENGLISH.part(scenario::rows!("off"), rule.id(), 0);
@@ -113,9 +114,9 @@ fn the_client_marks_each_read_that_misses_a_write_and_no_other() {
     for (rule, at, property) in harms() {
         let mut store = open("");
         store.dispatch(Msg::Settings(SettingsMsg::RunWithout(rule)));
-        store.dispatch(Msg::Seek(at));
+        store.dispatch(PlayerMsg::Seek(at));
 
-        let requests = Page::of(&mut store, false).run.client.requests.clone();
+        let requests = Page::of(&store, false).run().client.requests.clone();
         let stale = requests.iter().filter(|it| it.outcome == "stale").count();
         assert_eq!(stale, usize::from(property == Property::LinearizableReads), "{requests:#?}");
     }
@@ -125,9 +126,9 @@ fn the_client_marks_each_read_that_misses_a_write_and_no_other() {
 fn a_forgotten_vote_is_blamed_on_the_first_vote_and_the_crash() {
     let mut store = open("");
     store.dispatch(Msg::Settings(SettingsMsg::RunWithout(Rule::VoteOnDisk)));
-    store.dispatch(Msg::Seek(Time::ms(240)));
+    store.dispatch(PlayerMsg::Seek(Time::ms(240)));
 
-    let rows = Page::of(&mut store, false).run.causes.unwrap().rows.clone();
+    let rows = Page::of(&store, false).run().why.causes.clone().unwrap().rows.clone();
     let mistake = rows.iter().find(|row| row.skipped_rule.is_some()).unwrap();
     assert_eq!(mistake.headline, "S2 voted for S3 in term 1.");
     assert!(rows.iter().any(|row| row.headline.starts_with("S2 crashed")), "{rows:#?}");

@@ -1,6 +1,6 @@
 //! The facts in the sentence about the cluster, judged by counting and by playing on, and its pace.
 
-use crate::support::{headline, open_any, play, put};
+use crate::support::{WithRun, headline, open_any, play, put};
 use playback::messages::StateReport;
 use playback::{Health, Wait};
 use proptest::prelude::RngExt;
@@ -12,11 +12,10 @@ use sim::{
     SettingValue, Settings, Target, Time, World, set,
 };
 use std::collections::BTreeSet;
-use view::Page;
-use view::choice::Theme;
-use view::msg::Msg;
-use view::store::Store;
-use view::words::Language;
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::choice::Theme;
+use view_player::words::Language;
 
 const ENGLISH: Language = Language::ENGLISH;
 
@@ -298,11 +297,11 @@ fn every_sentence_is_true_of_its_state() {
     assert!(12 <= kinds.len() || !test_scale::is_full(), "{kinds:?}");
 }
 
-fn open_at(text: &str, ms: u64) -> Store {
+fn open_at(text: &str, ms: u64) -> Lab {
     let text = format!("raft-scenario 1\n{text}");
-    let mut store = open_any(&text);
-    store.dispatch(Msg::Seek(Time::ms(ms)));
-    store
+    let mut lab = open_any(&text);
+    lab.dispatch(PlayerMsg::Seek(Time::ms(ms)));
+    lab
 }
 
 const FIVE: &str = "servers 5\nat 0us timeout S1\nat 300ms put x 1\n";
@@ -350,11 +349,11 @@ fn without_a_forecast_each_stuck_cluster_says_why_and_offers_its_repairs() {
             "Heal the network",
         ),
     ] {
-        let store = open_at(&format!("{FIVE}{faults}\nend 2s"), 1_000);
-        let shown = StateReport::of_facts(&Health::of(store.timeline().world()), ENGLISH);
+        let lab = open_at(&format!("{FIVE}{faults}\nend 2s"), 1_000);
+        let shown = StateReport::of_facts(&Health::of(lab.player().timeline().world()), ENGLISH);
         let labels: Vec<String> = shown.repairs.iter().map(|it| it.label(ENGLISH)).collect();
         assert_eq!((shown.sentence.as_str(), labels.join(", ").as_str()), (sentence, repairs));
-        judge(sentence, store.timeline().world());
+        judge(sentence, lab.player().timeline().world());
     }
 }
 
@@ -392,40 +391,40 @@ fn a_leader_is_labelled_as_cut_off_only_if_the_network_is_the_cause() {
         ("at 400ms crash S2\nat 400ms crash S3\nat 400ms cut S1<->S4", true),
         ("at 400ms cut S1<->S4", false),
     ] {
-        let mut store = open_at(&format!("{FIVE}{faults}\nend 2s"), 450);
-        let page = Page::of(&mut store, false);
-        assert_eq!(page.run.cluster.servers[0].cut_off, is_cut_off, "{faults}");
+        let lab = open_at(&format!("{FIVE}{faults}\nend 2s"), 450);
+        let page = Page::of(&lab, false);
+        assert_eq!(page.run().cluster.servers[0].cut_off, is_cut_off, "{faults}");
     }
 }
 
 /// The recent records, which Why lists where it has no algorithm to show.
-fn records(store: &mut Store) -> Vec<view::panel::RecordExplanation> {
-    store.dispatch(view::msg::Msg::Story(view::tools::StoryMsg::ShowRecords(true)));
-    Page::with_viewers(store, &view::tools::Viewers::default(), false).run.why.records.to_vec()
+fn records(lab: &mut Lab) -> Vec<view_player::panel::RecordExplanation> {
+    lab.dispatch(PlayerMsg::Story(view_player::tools::StoryMsg::ShowRecords(true)));
+    Page::next(lab, &view::tools::Viewers::default(), false, None).run().why.panel.records.to_vec()
 }
 
 #[test]
 fn a_timer_that_changed_nothing_is_no_event() {
-    let mut store = open_at(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
+    let mut lab = open_at(&format!("{FIVE}at 400ms crash S2\nat 500ms pause S3\nend 2s"), 0);
     for record in 1..300 {
-        store.dispatch(Msg::SeekRecord(record));
-        assert!(records(&mut store).iter().all(|it| it.headline != "Nothing changed."), "{record}");
+        lab.dispatch(PlayerMsg::SeekRecord(record));
+        assert!(records(&mut lab).iter().all(|it| it.headline != "Nothing changed."), "{record}");
     }
 }
 
 #[test]
 fn manual_mode_keeps_the_past_on_the_timeline_until_the_first_step() {
-    let mut store = open_at(&format!("{FIVE}end 2s"), 500);
-    let start = |store: &mut Store| Page::of(store, false).run.timeline.from;
-    store.dispatch(Msg::Act(Action::set_manual(true).expect("a setting")));
-    assert_eq!(start(&mut store), Time::ZERO);
-    store.dispatch(Msg::Act(put(Target::Leader, "y")));
-    assert!(Time::ms(500) <= start(&mut store));
+    let mut lab = open_at(&format!("{FIVE}end 2s"), 500);
+    let start = |lab: &mut Lab| Page::of(lab, false).run().timeline.from;
+    lab.dispatch(PlayerMsg::Act(Action::set_manual(true).expect("a setting")));
+    assert_eq!(start(&mut lab), Time::ZERO);
+    lab.dispatch(PlayerMsg::Act(put(Target::Leader, "y")));
+    assert!(Time::ms(500) <= start(&mut lab));
 }
 
 #[test]
 fn the_judge_rejects_a_sentence_of_another_state() {
-    let store = open_at(&format!("{FIVE}end 2s"), 1_000);
+    let lab = open_at(&format!("{FIVE}end 2s"), 1_000);
     for sentence in [
         "S2 leads term 1, and 5 of 5 servers are up.",
         "S1 leads term 1, and 4 of 5 servers are up.",
@@ -433,7 +432,8 @@ fn the_judge_rejects_a_sentence_of_another_state() {
         "S2 is cut off from S1.",
         "No server leads. Up: 5 of 5 servers.",
     ] {
-        let judged = std::panic::AssertUnwindSafe(|| judge(sentence, store.timeline().world()));
+        let judged =
+            std::panic::AssertUnwindSafe(|| judge(sentence, lab.player().timeline().world()));
         assert!(std::panic::catch_unwind(judged).is_err(), "{sentence}");
     }
 }
@@ -457,8 +457,8 @@ fn a_pending_request_says_where_its_entry_is() {
             "waits until S1 knows that it is current",
         ),
     ] {
-        let store = open_at(&format!("{FIVE}{faults}\nend 2s"), 500);
-        let world = store.timeline().world();
+        let lab = open_at(&format!("{FIVE}{faults}\nend 2s"), 500);
+        let world = lab.player().timeline().world();
         let request = world.pending().next().expect("a pending request");
         assert_eq!(Wait::of(world, request).phrase(ENGLISH), reason);
     }
@@ -477,19 +477,19 @@ fn while_a_run_plays_a_sentence_is_true_or_is_replaced_in_the_next_frame() {
             ..Default::default()
         });
         for speed in [17, 24, 30] {
-            let mut store = Store::open("", &text, ENGLISH, Theme::System);
-            store.dispatch(Msg::SetSpeed(speed));
-            if !store.is_moving() {
-                store.dispatch(Msg::PlayOrPause);
+            let mut lab = Lab::open("", &text, ENGLISH, Theme::System);
+            lab.dispatch(PlayerMsg::SetSpeed(speed));
+            if !lab.player().is_moving() {
+                lab.dispatch(PlayerMsg::PlayOrPause);
             }
-            let mut shown = headline(&mut store);
+            let mut shown = headline(&mut lab);
             for _ in 0..40 {
-                store.dispatch(Msg::Tick(FRAME_MS));
-                let now = headline(&mut store);
+                lab.dispatch(PlayerMsg::Tick(FRAME_MS));
+                let now = headline(&mut lab);
                 if let Some((leads, _)) = now.sentence.split_once(", and writes can commit")
                     && !now.is_outdated
                 {
-                    judge(leads, store.timeline().world());
+                    judge(leads, lab.player().timeline().world());
                 }
                 assert!(!(shown.is_outdated && now.is_outdated), "{}: {now:?}", lesson.name);
                 if now.sentence != shown.sentence {
@@ -504,44 +504,44 @@ fn while_a_run_plays_a_sentence_is_true_or_is_replaced_in_the_next_frame() {
 
 #[test]
 fn an_action_or_an_election_replaces_the_sentence_at_once() {
-    let mut store = open_at(&format!("{FIVE}end 2s"), 400);
-    store.dispatch(Msg::PlayOrPause);
-    store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(1).expect("a server")).into()));
-    assert!(headline(&mut store).sentence.starts_with("No server leads."));
-    store.dispatch(Msg::SetSpeed(30));
-    store.dispatch(Msg::Tick(900.0));
-    assert!(store.is_moving());
-    assert!(headline(&mut store).detail.ends_with("Writes can commit."));
+    let mut lab = open_at(&format!("{FIVE}end 2s"), 400);
+    lab.dispatch(PlayerMsg::PlayOrPause);
+    lab.dispatch(PlayerMsg::Act(ServerAction::Crash(NodeId::new(1).expect("a server")).into()));
+    assert!(headline(&mut lab).sentence.starts_with("No server leads."));
+    lab.dispatch(PlayerMsg::SetSpeed(30));
+    lab.dispatch(PlayerMsg::Tick(900.0));
+    assert!(lab.player().is_moving());
+    assert!(headline(&mut lab).detail.ends_with("Writes can commit."));
 }
 
 #[test]
 fn the_numbers_of_an_unstable_cluster_hold_still() {
-    let mut store = open_at(&format!("{FIVE}at 500ms cut all->S5\nend 9s"), 2_000);
-    store.dispatch(Msg::PlayOrPause);
-    let first = headline(&mut store);
-    assert!(store.is_moving() && first.detail.contains("of 20 writes fail"), "{first:?}");
+    let mut lab = open_at(&format!("{FIVE}at 500ms cut all->S5\nend 9s"), 2_000);
+    lab.dispatch(PlayerMsg::PlayOrPause);
+    let first = headline(&mut lab);
+    assert!(lab.player().is_moving() && first.detail.contains("of 20 writes fail"), "{first:?}");
     let forecast = &first.detail[first.detail.find("Unstable").unwrap()..];
 
     for _ in 0..40 {
-        store.dispatch(Msg::Tick(250.0));
-        let now = headline(&mut store).detail;
+        lab.dispatch(PlayerMsg::Tick(250.0));
+        let now = headline(&mut lab).detail;
         assert!(now.ends_with(forecast), "{now}");
     }
 }
 
 #[test]
 fn lost_messages_do_not_push_decisions_out_of_why() {
-    let mut store = open_at(
+    let mut lab = open_at(
         &format!("{FIVE}at 400ms crash S3\nat 400ms partition S1 S2\nat 410ms put x 5\nend 9s"),
         700,
     );
-    let lost = |store: &mut Store| {
-        let whys = records(store);
+    let lost = |lab: &mut Lab| {
+        let whys = records(lab);
         (whys.iter().filter(|it| it.headline.contains("lost")).count(), whys.len())
     };
-    assert_eq!(lost(&mut store), (0, 12));
-    store.dispatch(view::msg::Msg::ShowLosses(true));
-    assert!(0 < lost(&mut store).0);
+    assert_eq!(lost(&mut lab), (0, 12));
+    lab.dispatch(PlayerMsg::ShowLosses(true));
+    assert!(0 < lost(&mut lab).0);
 }
 
 #[test]

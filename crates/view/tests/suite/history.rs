@@ -1,27 +1,28 @@
 //! The three laws of Undo, Back and reload, over seeded random sequences with all tools.
 
-use crate::support::{open, server};
+use crate::support::{WithRun, open, server};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use scenario::{Pin, Variable};
 use sim::{LinkAction, Script, ServerAction, Time};
-use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
-use view::store::Store;
-use view::tools::{AlgorithmMsg, CompareMsg, ScenarioMsg, SearchMsg, TableMsg};
-use view::{Effect, HistoryStep, Page, Visit};
+use view::tools::{CompareMsg, ScenarioMsg, SearchMsg, TableMsg};
+use view::{DialogKind, Effect, HistoryStep, Lab, Page, Visit};
+use view_player::PlayerMsg;
+use view_player::choice::Tool;
+use view_player::tools::AlgorithmMsg;
 
 /// A browser's tab: the page and its history.
 #[derive(Clone)]
 struct Tab {
-    store: Store,
+    lab: Lab,
     earlier: Vec<Visit>,
 }
 
 impl Tab {
     fn send(&mut self, msg: Msg) {
-        let before = self.store.visit();
-        for effect in self.store.dispatch(msg) {
+        let before = self.lab.visit();
+        for effect in self.lab.dispatch(msg) {
             if matches!(effect, Effect::History(HistoryStep::Push)) {
                 self.earlier.push(before.clone());
             } else if matches!(effect, Effect::History(HistoryStep::Back)) {
@@ -38,18 +39,18 @@ impl Tab {
 
     /// The part of the state that a change changes.
     fn run(&self) -> (Script, usize, Option<usize>, bool) {
-        let (playback, timeline) = (self.store.playback(), self.store.timeline());
+        let (playback, timeline) = (&self.lab.player().playback, self.lab.player().timeline());
         let notes = playback.lesson().map(|it| it.scenario.notes.len());
         let (script, branches) = (timeline.branch().script(), timeline.branches().len());
         (script.clone(), branches, notes, playback.pair().is_some())
     }
 
     fn page(&mut self) -> Page {
-        Page::of(&mut self.store, false)
+        Page::of(&self.lab, false)
     }
 
     fn moment(&mut self) -> (String, Time) {
-        (self.page().chrome.header.engine.clone(), self.store.timeline().now())
+        (self.page().chrome.header.engine.clone(), self.lab.player().timeline().now())
     }
 
     /// The dialog, the drawer and the log editor.
@@ -63,30 +64,33 @@ impl Tab {
 fn gestures() -> Vec<Vec<Msg>> {
     let write = |text: &str| Msg::Scenario(ScenarioMsg::Edit(text.into()));
     let single = [
-        Msg::Act(ServerAction::Crash(server(1)).into()),
-        Msg::Act(ServerAction::Crash(server(2)).into()),
-        Msg::Act(ServerAction::Restart(server(1)).into()),
-        Msg::Act(LinkAction::Heal().into()),
-        Msg::Act(sim::Action::set_manual(true).expect("a setting")),
-        Msg::Seek(Time(300_000)),
-        Msg::Seek(Time(1_200_000)),
-        Msg::StepForward,
-        Msg::Select(server(3)),
+        Msg::Player(PlayerMsg::Act(ServerAction::Crash(server(1)).into())),
+        Msg::Player(PlayerMsg::Act(ServerAction::Crash(server(2)).into())),
+        Msg::Player(PlayerMsg::Act(ServerAction::Restart(server(1)).into())),
+        Msg::Player(PlayerMsg::Act(LinkAction::Heal().into())),
+        Msg::Player(PlayerMsg::Act(sim::Action::set_manual(true).expect("a setting"))),
+        Msg::Player(PlayerMsg::Seek(Time(300_000))),
+        Msg::Player(PlayerMsg::Seek(Time(1_200_000))),
+        Msg::Player(PlayerMsg::StepForward),
+        Msg::Player(PlayerMsg::Select(server(3))),
         Msg::Restart(5),
-        Msg::Algorithm(AlgorithmMsg::Choose("append-entries.limit".into())),
-        Msg::Algorithm(AlgorithmMsg::Switch(raft::Rule::LearnsCommit)),
+        Msg::Player(PlayerMsg::Algorithm(AlgorithmMsg::Choose("append-entries.limit".into()))),
+        Msg::Player(PlayerMsg::Algorithm(AlgorithmMsg::Switch(raft::Rule::LearnsCommit))),
         Msg::Undo,
         Msg::Redo,
         Msg::OpenDialog(DialogKind::Share),
         Msg::OpenDialog(DialogKind::Branches),
         Msg::CloseDrawer,
-        Msg::TogglePin(Pin::Variable(Variable::ALL[0])),
+        Msg::Player(PlayerMsg::TogglePin(Pin::Variable(Variable::ALL[0]))),
         Msg::Table(TableMsg::Open),
         Msg::Search(SearchMsg::Open),
     ];
     let tools = Tool::IN_BAR.iter().map(|it| Msg::OpenTool(*it));
     let several = [
-        vec![Msg::TypeRequest("put x 1".into()), Msg::SendRequest],
+        vec![
+            Msg::Player(PlayerMsg::TypeRequest("put x 1".into())),
+            Msg::Player(PlayerMsg::SendRequest),
+        ],
         vec![Msg::BeginNote, Msg::TypeNote(Some("Look".into())), Msg::SaveNote],
         vec![Msg::OpenTool(Tool::Compare), Msg::Compare(CompareMsg::Start)],
         vec![
@@ -108,17 +112,17 @@ fn possible(tab: &mut Tab, chosen: Vec<Msg>) -> Vec<Msg> {
 }
 
 fn check_reload(tab: &mut Tab) {
-    let mut reloaded = Tab { store: open(""), earlier: Vec::new() };
-    reloaded.send(Msg::Reload(Box::new(tab.store.visit())));
+    let mut reloaded = Tab { lab: open(""), earlier: Vec::new() };
+    reloaded.send(Msg::Reload(Box::new(tab.lab.visit())));
     assert_eq!(reloaded.run(), tab.run(), "reload");
     assert_eq!((reloaded.moment(), reloaded.views()), (tab.moment(), tab.views()), "reload");
     let (new, old) = (reloaded.page(), tab.page());
     assert_eq!(
-        (&new.run.pinned, &new.run.card.inspector),
-        (&old.run.pinned, &old.run.card.inspector),
+        (&new.run().pinned, &new.run().card.inspector),
+        (&old.run().pinned, &old.run().card.inspector),
         "reload"
     );
-    assert_eq!(new.chrome.header.undo.is_some(), old.chrome.header.undo.is_some(), "reload");
+    assert_eq!(new.chrome.undo.is_some(), old.chrome.undo.is_some(), "reload");
 }
 
 proptest! {
@@ -129,7 +133,7 @@ proptest! {
     fn undo_reverses_the_last_change_back_closes_the_last_view_and_reload_changes_nothing(
         chosen in prop::collection::vec(prop::sample::select(gestures()), 1..14),
     ) {
-        let mut tab = Tab { store: open("servers=3&seed=7&at=1s"), earlier: Vec::new() };
+        let mut tab = Tab { lab: open("servers=3&seed=7&at=1s"), earlier: Vec::new() };
         for gesture in chosen {
             for msg in possible(&mut tab, gesture) {
                 let mut before = tab.clone();
@@ -157,7 +161,7 @@ proptest! {
 
 #[test]
 fn typing_is_one_change_and_a_line_leads_to_its_moment() {
-    let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
+    let mut tab = Tab { lab: open("servers=5&at=1s"), earlier: Vec::new() };
     let before = tab.run();
     for text in [
         "raft-scenario 1\nservers 3\nat 500ms crash S2\n",
@@ -175,13 +179,15 @@ fn typing_is_one_change_and_a_line_leads_to_its_moment() {
 
 #[test]
 fn the_text_does_not_drop_an_action_that_came_after_it() {
-    let mut tab = Tab { store: open("servers=5&at=1s"), earlier: Vec::new() };
+    let mut tab = Tab { lab: open("servers=5&at=1s"), earlier: Vec::new() };
     let text = "raft-scenario 1\nservers 5\nat 2s crsh S2\n";
     tab.send(Msg::Scenario(ScenarioMsg::Edit(text.into())));
-    tab.send(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(1).unwrap()).into()));
+    tab.send(Msg::Player(PlayerMsg::Act(
+        sim::ServerAction::Crash(raft::NodeId::new(1).unwrap()).into(),
+    )));
     let crashed = tab.run();
-    let mut reloaded = Tab { store: open("lab"), earlier: Vec::new() };
-    reloaded.send(Msg::Reload(Box::new(tab.store.visit())));
+    let mut reloaded = Tab { lab: open("lab"), earlier: Vec::new() };
+    reloaded.send(Msg::Reload(Box::new(tab.lab.visit())));
     for mut tab in [tab, reloaded] {
         tab.send(Msg::Scenario(ScenarioMsg::Correct(0)));
         tab.send(Msg::Scenario(ScenarioMsg::SeekToLine(3)));

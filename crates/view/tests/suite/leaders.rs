@@ -1,9 +1,9 @@
 //! The timeline's band of leaders, the colours of its markers, and the second line of the state sentence.
 
-use crate::support::{at_end, headline, seek};
+use crate::support::{WithRun, at_end, headline, seek};
 use sim::{RoleKind, Time, World};
 use view::Page;
-use view::msg::Msg;
+use view_player::PlayerMsg;
 
 /// Two leaders lose their majority, one by a crash and one by a partition, and the logs of S3 and S4 then conflict.
 const TWO_LEADERS: &str = "at 0us timeout S1; at 400ms crash S1; at 410ms timeout S3; at 800ms restart S1; \
@@ -27,15 +27,19 @@ fn leader_with_majority(world: &World) -> Option<u8> {
 fn the_band_names_the_leader_with_a_majority_at_every_moment() {
     for seed in 1..=test_scale::count(20) {
         let store = &mut at_end(&format!("seed {seed}; {TWO_LEADERS}"));
-        store.dispatch(Msg::Fit);
-        let periods = Page::of(store, false).run.timeline.band.clone().unwrap().shown;
+        store.dispatch(PlayerMsg::Fit);
+        let periods = Page::of(store, false).run().timeline.band.clone().unwrap().shown;
         assert!(periods.iter().filter(|it| it.leader.is_none()).count() >= 1, "{seed}");
 
         for ms in (5..2_000).step_by(10) {
             seek(store, ms);
             let period = periods.iter().find(|it| (it.from..it.to).contains(&Time::ms(ms)));
             let named = period.and_then(|it| it.leader).map(|(id, _)| id.number());
-            assert_eq!(named, leader_with_majority(store.timeline().world()), "{seed} at {ms}");
+            assert_eq!(
+                named,
+                leader_with_majority(store.player().timeline().world()),
+                "{seed} at {ms}"
+            );
         }
     }
 }
@@ -43,10 +47,10 @@ fn the_band_names_the_leader_with_a_majority_at_every_moment() {
 #[test]
 fn a_restart_and_a_heal_are_no_harm_before_and_after_they_happen() {
     let store = &mut at_end(TWO_LEADERS);
-    store.dispatch(Msg::Fit);
+    store.dispatch(PlayerMsg::Fit);
     for ms in [2_000, 100] {
         seek(store, ms);
-        let panel = Page::of(store, false).run.timeline;
+        let panel = Page::of(store, false).run().timeline.clone();
         let markers = panel.markers.iter().zip(&panel.repairs);
         let repairs: Vec<_> = markers.filter(|it| *it.1).map(|it| it.0.label.as_str()).collect();
         assert_eq!(repairs, ["S1 restarts", "heal"]);
@@ -74,7 +78,7 @@ fn the_second_line_names_a_repair_only_while_the_leader_reaches_a_conflicting_lo
 fn the_appends_of_a_leader_that_cannot_commit_are_one_row() {
     let store = &mut at_end(TWO_LEADERS);
     seek(store, 1_000);
-    let story = Page::of(store, false).run.story.unwrap();
+    let story = Page::of(store, false).run().why.story.clone().unwrap();
     let rows: Vec<_> = story.rows.iter().filter(|row| row.sentence.contains("appended")).collect();
     assert_eq!(rows.len(), 1);
     assert_eq!(rows[0].sentence, "S3 appended x = 1 and x = 2.");
@@ -86,8 +90,8 @@ fn no_entry_conflicts_with_a_leader_of_an_earlier_term() {
         let run = format!(
             "at 0us timeout S1; at 200ms partition S1 S5; at 210ms put x 1; at 220ms timeout S3; {lines}"
         );
-        let logs = Page::of(&mut at_end(&run), false).run.logs;
-        let rows = logs.table.rows.iter();
+        let logs = Page::of(&at_end(&run), false).run().logs.clone();
+        let rows = logs.panel.table.rows.iter();
         let marked = rows.filter(|row| row.cells.iter().flatten().any(|cell| cell.conflicts));
         marked.map(|row| row.id.number()).collect::<Vec<_>>()
     };

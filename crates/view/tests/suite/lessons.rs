@@ -1,45 +1,43 @@
 //! Lessons that ask, and the course.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::open_any;
+use crate::support::in_lab;
+use crate::support::{WithRun, open_any};
 use raft::NodeId;
 use sim::ServerAction;
 use std::rc::Rc;
-use view::choice::DialogKind;
 use view::msg::Msg;
-use view::panel::LessonPanel;
-use view::store::Store;
-use view::tools::Dialog;
-use view::tools::{Course, CourseMsg, ScenarioMsg};
-use view::{Effect, Page};
+use view::tools::{Course, CourseMsg, Dialog, ScenarioMsg};
+use view::{DialogKind, Effect, Lab, Page};
+use view_player::PlayerMsg;
+use view_player::panel::LessonPanel;
 
-fn lesson(store: &Store) -> LessonPanel {
-    LessonPanel::of(store).expect("a lesson is open")
+fn lesson(lab: &Lab) -> LessonPanel {
+    LessonPanel::of(lab.player()).expect("a lesson is open")
 }
 
-fn course(store: &mut Store) -> Course {
-    store.dispatch(Msg::OpenDialog(DialogKind::Lessons));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(store).dialog.map(Rc::unwrap_or_clone)
-    else {
+fn course(lab: &mut Lab) -> Course {
+    lab.dispatch(Msg::OpenDialog(DialogKind::Lessons));
+    let Some(Dialog::Lessons(course)) = Page::of(lab, false).dialog.map(Rc::unwrap_or_clone) else {
         panic!("no dialog")
     };
-    store.dispatch(Msg::CloseDialog);
+    lab.dispatch(Msg::CloseDialog);
     *course
 }
 
-fn play(store: &mut Store) {
+fn play(lab: &mut Lab) {
     for _ in 0..500 {
-        if !store.is_moving() {
+        if !lab.player().is_moving() {
             return;
         }
-        store.dispatch(Msg::Tick(16.0));
+        lab.dispatch(PlayerMsg::Tick(16.0));
     }
     panic!("the run does not stop");
 }
 
-fn next(store: &mut Store) {
-    store.dispatch(Msg::NextNote);
-    play(store);
+fn next(lab: &mut Lab) {
+    lab.dispatch(PlayerMsg::NextNote);
+    play(lab);
 }
 
 /// Every question of every lesson, answered with each of its answers.
@@ -48,39 +46,39 @@ fn next(store: &mut Store) {
 fn the_run_shows_who_was_right_whatever_the_answer() {
     for lesson_of_all in scenario::lessons::ALL {
         let name = lesson_of_all.name;
-        let mut store = open_any(&format!("lesson/{name}"));
-        for _ in 1..lesson(&store).of {
-            let question = lesson(&store).question.filter(|question| question.is_open);
+        let mut lab = open_any(&format!("lesson/{name}"));
+        for _ in 1..lesson(&lab).of {
+            let question = lesson(&lab).question.filter(|question| question.is_open);
             let Some(question) = question else {
-                next(&mut store);
+                next(&mut lab);
                 continue;
             };
             assert!(question.answers.iter().all(|answer| !answer.is_right), "{name}: no hint");
-            let page = Page::of_one_run(&store);
-            let now = page.run.timeline.end;
-            assert!(page.run.timeline.markers.iter().all(|marker| marker.time <= now), "{name}");
+            let page = Page::of(&lab, false);
+            let now = page.run().timeline.end;
+            assert!(page.run().timeline.markers.iter().all(|marker| marker.time <= now), "{name}");
             assert!(
-                page.run
+                page.run()
                     .timeline
                     .bands
                     .iter()
                     .all(|band| { band.pieces.iter().all(|piece| piece.to <= now) })
             );
-            let here = store.clone();
+            let here = lab.clone();
             for position in 0..question.answers.len() {
-                store = here.clone();
-                store.dispatch(Msg::Answer(position));
-                play(&mut store);
-                let after = lesson(&store);
+                lab = here.clone();
+                lab.dispatch(PlayerMsg::Answer(position));
+                play(&mut lab);
+                let after = lesson(&lab);
                 assert_eq!(after.note_number, lesson(&here).note_number + 1, "{name}");
                 // The note after it may ask again; then its own question has the place.
-                store.dispatch(Msg::PreviousNote);
-                let shown = lesson(&store).question.expect("the question");
+                lab.dispatch(PlayerMsg::PreviousNote);
+                let shown = lesson(&lab).question.expect("the question");
                 assert!(!shown.is_open && shown.answers[position].is_yours, "{name}");
                 let right = shown.answers.iter().filter(|answer| answer.is_right).count();
                 assert!((1..shown.answers.len()).contains(&right), "{name}");
-                store.dispatch(Msg::NextNote);
-                play(&mut store);
+                lab.dispatch(PlayerMsg::NextNote);
+                play(&mut lab);
             }
         }
     }
@@ -89,17 +87,17 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
 #[test]
 fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let at_question = || {
-        let mut store = open_any("lesson/up-to-date-log");
-        next(&mut store);
-        store
+        let mut lab = open_any("lesson/up-to-date-log");
+        next(&mut lab);
+        lab
     };
-    let store = at_question();
-    let cluster = Page::of_one_run(&store).run.cluster;
+    let lab = at_question();
+    let cluster = in_lab(&lab).run().cluster.clone();
     assert!(cluster.awaits_answer);
     let positions: Vec<_> = cluster.servers.iter().map(|server| server.answer_index).collect();
     assert_eq!(positions, [None, Some(0), Some(1), Some(2), Some(3)]);
-    let key = |key: &str| crate::support::meaning(key, &store);
-    assert_eq!(key("5"), Some(Msg::Answer(3)));
+    let key = |key: &str| crate::support::meaning(key, &lab);
+    assert_eq!(key("5"), Some(Msg::Player(PlayerMsg::Answer(3))));
     assert_eq!(key("1"), None, "S1 is no answer");
     let mut passed = at_question();
     next(&mut passed);
@@ -109,67 +107,67 @@ fn a_question_is_answered_by_key_by_server_and_not_at_all() {
     let mut phrases = phrases;
     next(&mut phrases);
     let second = crate::support::meaning("2", &phrases);
-    assert_eq!(second, Some(Msg::Answer(1)));
+    assert_eq!(second, Some(Msg::Player(PlayerMsg::Answer(1))));
 }
 
 #[test]
 fn a_goal_is_reached_by_the_readers_actions_and_can_be_begun_again() {
-    let mut store = open_any("lesson/majorities");
-    let last = lesson(&store).of;
+    let mut lab = open_any("lesson/majorities");
+    let last = lesson(&lab).of;
     for _ in 1..last {
-        next(&mut store);
+        next(&mut lab);
     }
-    let goal = lesson(&store).goal.expect("a goal");
+    let goal = lesson(&lab).goal.expect("a goal");
     assert!(
         goal.explanation.is_none() && goal.conditions.iter().all(|condition| !condition.is_reached)
     );
-    let crash = |store: &mut Store, number: u8| {
-        store.dispatch(Msg::Act(ServerAction::Crash(NodeId::new(number).unwrap()).into()));
+    let crash = |lab: &mut Lab, number: u8| {
+        lab.dispatch(PlayerMsg::Act(ServerAction::Crash(NodeId::new(number).unwrap()).into()));
     };
-    crash(&mut store, 3);
-    crash(&mut store, 4);
-    let goal = lesson(&store).goal.unwrap();
+    crash(&mut lab, 3);
+    crash(&mut lab, 4);
+    let goal = lesson(&lab).goal.unwrap();
     assert_eq!((goal.faults, &*goal.conditions[0].state), (2, "S3, S4"));
-    assert!(goal.conditions[0].is_reached && !lesson(&store).has_diverged);
-    store.dispatch(Msg::TypeRequest("put x 2".to_owned()));
-    store.dispatch(Msg::SendRequest);
-    store.dispatch(Msg::PlayOrPause);
-    play(&mut store);
-    let goal = lesson(&store).goal.unwrap();
+    assert!(goal.conditions[0].is_reached && !lesson(&lab).has_diverged);
+    lab.dispatch(PlayerMsg::TypeRequest("put x 2".to_owned()));
+    lab.dispatch(PlayerMsg::SendRequest);
+    lab.dispatch(PlayerMsg::PlayOrPause);
+    play(&mut lab);
+    let goal = lesson(&lab).goal.unwrap();
     assert_eq!(goal.faults, 2);
     assert!(goal.explanation.is_some_and(|reason| reason.starts_with("Three of five")));
-    store.dispatch(Msg::StartAgain);
-    let again = lesson(&store);
+    lab.dispatch(PlayerMsg::StartAgain);
+    let again = lesson(&lab);
     assert_eq!((again.note_number, again.goal.unwrap().faults), (last, 0));
-    assert_eq!(Page::of_one_run(&store).run.timeline.branches.len(), 1);
-    store.dispatch(Msg::PlayOrPause);
-    (0..60).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
+    assert_eq!(in_lab(&lab).run().timeline.branches.len(), 1);
+    lab.dispatch(PlayerMsg::PlayOrPause);
+    (0..60).for_each(|_| drop(lab.dispatch(PlayerMsg::Tick(16.0))));
     assert!(
-        lesson(&store).goal.unwrap().explanation.is_none(),
+        lesson(&lab).goal.unwrap().explanation.is_none(),
         "no act of the first attempt is left"
     );
 }
 
 #[test]
 fn the_course_knows_what_was_read_and_goes_on_there() {
-    let mut store = open_any("");
-    let begin = course(&mut store);
+    let mut lab = open_any("");
+    let begin = course(&mut lab);
     assert!(begin.next.is_some_and(|next| next.note_number == 0 && next.row.number == 1));
     assert_eq!(
         begin.chapters.iter().map(|it| it.lessons.len()).sum::<usize>(),
         scenario::lessons::ALL.len()
     );
-    store.dispatch(Msg::OpenLesson("three-roles"));
-    next(&mut store);
-    let next_lesson = course(&mut store).next.unwrap();
+    lab.dispatch(Msg::OpenLesson("three-roles"));
+    next(&mut lab);
+    let next_lesson = course(&mut lab).next.unwrap();
     assert_eq!((next_lesson.row.name, next_lesson.note_number), ("three-roles", 2));
-    store.dispatch(Msg::Restart(7));
-    store.dispatch(Msg::Course(CourseMsg::Resume("three-roles")));
-    assert_eq!(lesson(&store).note_number, 2);
-    while lesson(&store).note_number < lesson(&store).of {
-        next(&mut store);
+    lab.dispatch(Msg::Restart(7));
+    lab.dispatch(Msg::Course(CourseMsg::Resume("three-roles")));
+    assert_eq!(lesson(&lab).note_number, 2);
+    while lesson(&lab).note_number < lesson(&lab).of {
+        next(&mut lab);
     }
-    let after = course(&mut store);
+    let after = course(&mut lab);
     assert!(after.chapters[0].lessons[1].is_done);
     assert_eq!(after.chapters[0].left.as_deref(), Some("1 / 5"));
     assert_eq!(after.next.unwrap().row.name, "why-consensus");
@@ -179,11 +177,11 @@ const OWN: &str = "raft-scenario 1\ntitle Mine\nat 1s\nnote A.\nat 2s\nnote B.\n
 
 #[test]
 fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
-    let mut store = open_any("");
-    store.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
-    assert!(Page::of_one_run(&store).drawer.is_some(), "the editor opens");
-    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(OWN.to_owned())));
-    let requests = store.dispatch(Msg::Scenario(ScenarioMsg::Run));
+    let mut lab = open_any("");
+    lab.dispatch(Msg::Scenario(ScenarioMsg::NewLesson));
+    assert!(Page::of(&lab, false).drawer.is_some(), "the editor opens");
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(OWN.to_owned())));
+    let requests = lab.dispatch(Msg::Scenario(ScenarioMsg::Run));
     let kept = requests.into_iter().find_map(|effect| {
         let Effect::SaveProgress(progress) = effect else { return None };
         Some(progress)
@@ -195,13 +193,13 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
     assert_eq!(lesson(&later).note, "A.");
     later.dispatch(Msg::OpenDialog(DialogKind::Lessons));
     later.dispatch(Msg::Course(CourseMsg::RemoveUserLesson(0)));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
+    let Some(Dialog::Lessons(course)) = Page::of(&later, false).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
     assert_eq!((course.user_lessons.len(), course.removed.as_deref()), (0, Some("Mine")));
     later.dispatch(Msg::Course(CourseMsg::RestoreUserLesson));
-    let Some(Dialog::Lessons(course)) = Page::of_one_run(&later).dialog.map(Rc::unwrap_or_clone)
+    let Some(Dialog::Lessons(course)) = Page::of(&later, false).dialog.map(Rc::unwrap_or_clone)
     else {
         panic!("no dialog")
     };
@@ -212,18 +210,18 @@ fn a_lesson_that_the_reader_wrote_stays_in_the_list() {
 fn a_link_keeps_questions_and_goals_of_the_readers_own_lesson() {
     let text = "raft-scenario 1\ntitle Mine\nservers 3\nseed 7\nat 500ms\nask Who leads?\nright leader\n\
                 wrong S2 S3\nat 600ms add S4\nat 900ms\ngoal Stop S4.\nwhen S4 is down\nthen So.\n";
-    let mut store = open_any(text);
-    let question = lesson(&store).question.expect("a question");
+    let mut lab = open_any(text);
+    let question = lesson(&lab).question.expect("a question");
     let labels: Vec<_> = question.answers.iter().map(|answer| &*answer.label).collect();
     assert!(labels.contains(&"S1") && labels.len() == 3, "{labels:?}");
-    next(&mut store);
-    let link = store.link().expect("a link");
+    next(&mut lab);
+    let link = lab.link().expect("a link");
     let opened = open_any(&link);
     assert_eq!(lesson(&opened).goal.expect("the goal is in the link").text, "Stop S4.");
 }
 
-fn copied_text(store: &mut Store) -> String {
-    let requests = store.dispatch(Msg::Scenario(ScenarioMsg::CopyText));
+fn copied_text(lab: &mut Lab) -> String {
+    let requests = lab.dispatch(Msg::Scenario(ScenarioMsg::CopyText));
     let copied = |it| if let Effect::Copy(text) = it { Some(text) } else { None };
     requests.into_iter().find_map(copied).expect("a text is copied")
 }
@@ -231,12 +229,12 @@ fn copied_text(store: &mut Store) -> String {
 #[test]
 fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
     let typed = format!("{OWN}# To do: a question.\n");
-    let mut store = open_any("");
+    let mut lab = open_any("");
     for draft in [format!("{typed}at noon"), typed.clone()] {
-        store.dispatch(Msg::Scenario(ScenarioMsg::Edit(draft.clone())));
-        assert_eq!(copied_text(&mut store), draft);
+        lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(draft.clone())));
+        assert_eq!(copied_text(&mut lab), draft);
     }
-    let requests = store.dispatch(Msg::Scenario(ScenarioMsg::Run));
+    let requests = lab.dispatch(Msg::Scenario(ScenarioMsg::Run));
     let kept = |it| if let Effect::SaveProgress(progress) = it { Some(progress) } else { None };
     let mut later = open_any("").with_course_progress(requests.into_iter().find_map(kept).unwrap());
     later.dispatch(Msg::Course(CourseMsg::OpenUserLesson(0)));
@@ -246,12 +244,12 @@ fn an_authors_text_is_copied_and_kept_as_it_was_typed() {
 #[test]
 fn a_scenario_with_its_own_server_is_refused_and_its_text_stays() {
     let text = format!("{OWN}program\nserver({{}})\n");
-    let mut store = open_any("");
-    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.clone())));
-    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
-    assert_eq!(copied_text(&mut store), text);
-    for store in [store, open_any(&text)] {
-        let page = Page::of_one_run(&store);
+    let mut lab = open_any("");
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.clone())));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Run));
+    assert_eq!(copied_text(&mut lab), text);
+    for lab in [lab, open_any(&text)] {
+        let page = Page::of(&lab, false);
         assert!(page.lesson.is_none(), "its notes would describe another run");
         assert!(
             format!("{:?}", page.chrome.notice).contains("raft-lab run"),

@@ -2,8 +2,8 @@
 
 #![allow(clippy::float_arithmetic, reason = "measures are floats")]
 
-use view::stage::Lane;
-use view::stage::measures::{
+use view_player::stage::Lane;
+use view_player::stage::measures::{
     BRACKETS_HEIGHT, LEGEND_HEIGHT, LOGS, Layout, MEMBERS, MEMBERS_HEIGHT, SMALL_STAGE_TERM_SIZE,
     diameter, figure,
 };
@@ -101,7 +101,7 @@ fn style_sheet() -> String {
         fixed.push(format!("--{name}-size: {}", diameter(lane)));
     }
     [
-        "/* The measures of the stage, from `crates/view/src/stage/measures.rs`: written by the tests of view, UPDATE=1. */\n",
+        "/* The measures of the stage, from `crates/view-player/src/stage/measures.rs`: written by the tests of view, UPDATE=1. */\n",
         &rule(".scene", &fixed),
         &width(false),
         &nested("@container stage (max-width: 760px)", &width(true)),

@@ -3,7 +3,7 @@
 use crate::support::open_any;
 use scenario::ViewOption;
 use view::Page;
-use view::choice::{Tab, Tool};
+use view_player::choice::{Tab, Tool};
 
 /// The examples in the manual's table of options.
 fn documented() -> Vec<&'static str> {
@@ -65,8 +65,8 @@ fn an_option_does_the_same_after_a_scenario_as_after_its_link() {
         let linked = open_any(&format!("{link};{option}"));
         let options = |link: String| link.split_once(';').map(|(_, options)| options.to_owned());
         assert_eq!(
-            Page::of_one_run(&inline).chrome.notice,
-            Page::of_one_run(&linked).chrome.notice,
+            Page::of(&inline, false).chrome.notice,
+            Page::of(&linked, false).chrome.notice,
             "{option}"
         );
         assert_eq!(

@@ -3,10 +3,10 @@
 
 use raft::{NodeId, Timer};
 use sim::{Duration, MessageKind, RoleKind, Time, Timeline};
-use view::choice::Theme;
 use view::first_screen::{FirstScreen, PRERENDERED_MS};
-use view::shapes::shape_id;
-use view::words::Language;
+use view_player::choice::Theme;
+use view_player::geometry::shapes::shape_id;
+use view_player::words::Language;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html");
 const STYLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/styles/painted.css");

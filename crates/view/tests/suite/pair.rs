@@ -1,16 +1,16 @@
 //! Two runs side by side, as the page shows them.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
-use crate::support::open_any;
+use crate::support::in_lab;
+use crate::support::{WithRun, open_any};
 use raft::{NodeId, Rule};
 use scenario::Change;
 use sim::{ServerAction, Setting, SettingValue, Time};
-use view::Page;
-use view::choice::Tool;
 use view::msg::Msg;
-use view::store::Store;
-use view::tools::Content;
-use view::tools::{CompareMsg, CompareView, PairView, RuleRow, SettingsMsg};
+use view::tools::{CompareMsg, CompareView, Content, PairView, RuleRow, SettingsMsg};
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::choice::Tool;
 
 /// S5 is alone from 600 ms to 1 s.
 const RUN: &str = "raft-scenario 1
@@ -22,26 +22,26 @@ at 1100ms put z 9
 ";
 
 /// A page with this run, paused.
-fn open_paused(run: &str) -> Store {
-    let mut store = open_any(run);
-    if store.is_moving() {
-        store.dispatch(Msg::PlayOrPause);
+fn open_paused(run: &str) -> Lab {
+    let mut lab = open_any(run);
+    if lab.player().is_moving() {
+        lab.dispatch(PlayerMsg::PlayOrPause);
     }
-    store
+    lab
 }
 
-fn tell(store: &mut Store, msgs: impl IntoIterator<Item = Msg>) {
+fn tell(lab: &mut Lab, msgs: impl IntoIterator<Item = Msg>) {
     for msg in msgs {
-        store.dispatch(msg);
+        lab.dispatch(msg);
         for _ in 0..100 {
-            store.dispatch(Msg::Tick(0.0));
+            lab.dispatch(PlayerMsg::Tick(0.0));
         }
-        assert!(!store.needs_ticks());
+        assert!(!lab.needs_ticks());
     }
 }
 
-fn view(store: &Store) -> CompareView {
-    match Page::of_one_run(store).drawer.expect("a drawer").content.as_ref().clone() {
+fn view(lab: &Lab) -> CompareView {
+    match Page::of(lab, false).drawer.expect("a drawer").content.as_ref().clone() {
         Content::Compare(view, _) => view,
         Content::Settings(..)
         | Content::Network(_)
@@ -53,11 +53,11 @@ fn view(store: &Store) -> CompareView {
     }
 }
 
-fn pair(store: &Store) -> PairView {
-    view(store).pair.expect("two runs")
+fn pair(lab: &Lab) -> PairView {
+    view(lab).pair.expect("two runs")
 }
 
-const TURN: Msg = Msg::SwapPair;
+const TURN: Msg = Msg::Player(PlayerMsg::SwapPair);
 
 fn setting(name: &str) -> &'static Setting {
     Setting::ALL.iter().find(|setting| setting.name == name).unwrap()
@@ -68,19 +68,19 @@ fn pre_vote() -> Change {
 }
 
 /// Both runs from 300 ms on, at `ms`.
-fn compared(ms: u64) -> Store {
-    let mut store = open_paused(RUN);
-    tell(&mut store, [Msg::Seek(Time::ms(300))]);
-    tell(&mut store, [pre_vote()].map(|change| Msg::Compare(CompareMsg::Choose(change))));
-    tell(&mut store, [Msg::Compare(CompareMsg::SetFromStart(false))]);
-    tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(ms))]);
-    store
+fn compared(ms: u64) -> Lab {
+    let mut lab = open_paused(RUN);
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(300)))]);
+    tell(&mut lab, [pre_vote()].map(|change| Msg::Compare(CompareMsg::Choose(change))));
+    tell(&mut lab, [Msg::Compare(CompareMsg::SetFromStart(false))]);
+    tell(&mut lab, [Msg::Compare(CompareMsg::Start), Msg::Player(PlayerMsg::Seek(Time::ms(ms)))]);
+    lab
 }
 
 #[test]
 fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cost() {
-    let store = compared(1_500);
-    let pair = pair(&store);
+    let lab = compared(1_500);
+    let pair = pair(&lab);
     assert_eq!(
         (pair.names.full(0), pair.names.full(1)),
         ("Pre-vote off".into(), "Pre-vote on".into())
@@ -100,177 +100,197 @@ fn the_same_run_with_one_difference_says_who_decided_differently_and_what_it_cos
 
 #[test]
 fn either_run_is_shown_and_what_is_done_happens_in_both() {
-    let mut store = compared(700);
+    let mut lab = compared(700);
     let crash = ServerAction::Crash(NodeId::new(2).unwrap());
-    tell(&mut store, [Msg::Act(crash.into()), Msg::Seek(Time::ms(1_200))]);
-    let down = |store: &Store| {
-        let servers = Page::of_one_run(store).run.cluster.servers.clone();
+    tell(
+        &mut lab,
+        [Msg::Player(PlayerMsg::Act(crash.into())), Msg::Player(PlayerMsg::Seek(Time::ms(1_200)))],
+    );
+    let down = |lab: &Lab| {
+        let servers = Page::of(lab, false).run().cluster.servers.clone();
         servers.iter().filter(|server| server.role == sim::RoleKind::Down).count()
     };
-    let digest = |store: &Store| store.timeline().world().digest();
-    let (here, own) = (down(&store), digest(&store));
-    tell(&mut store, [TURN]);
-    assert_eq!((here, down(&store)), (1, 1));
-    assert_ne!(own, digest(&store));
-    assert!(Page::of_one_run(&store).run.pair.unwrap().is_changed);
+    let digest = |lab: &Lab| lab.player().timeline().world().digest();
+    let (here, own) = (down(&lab), digest(&lab));
+    tell(&mut lab, [TURN]);
+    assert_eq!((here, down(&lab)), (1, 1));
+    assert_ne!(own, digest(&lab));
+    assert!(Page::of(&lab, false).run().pair.clone().unwrap().is_changed);
     // Undo works in both runs, too.
-    tell(&mut store, [Msg::Undo, Msg::Seek(Time::ms(1_200))]);
-    assert_eq!(down(&store), 0);
-    tell(&mut store, [TURN]);
-    assert_eq!(down(&store), 0);
+    tell(&mut lab, [Msg::Undo, Msg::Player(PlayerMsg::Seek(Time::ms(1_200)))]);
+    assert_eq!(down(&lab), 0);
+    tell(&mut lab, [TURN]);
+    assert_eq!(down(&lab), 0);
 }
 
 #[test]
 fn a_link_and_a_reload_bring_both_runs_back_to_the_digest() {
-    let mut store = compared(1_000);
-    tell(&mut store, [Msg::Act(ServerAction::Crash(NodeId::new(1).unwrap()).into())]);
-    tell(&mut store, [Msg::Seek(Time::ms(1_400))]);
-    let digests = |store: &mut Store| {
-        let here = store.timeline().world().digest();
-        tell(store, [TURN]);
-        let other = store.timeline().world().digest();
-        tell(store, [TURN]);
+    let mut lab = compared(1_000);
+    tell(
+        &mut lab,
+        [Msg::Player(PlayerMsg::Act(ServerAction::Crash(NodeId::new(1).unwrap()).into()))],
+    );
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(1_400)))]);
+    let digests = |lab: &mut Lab| {
+        let here = lab.player().timeline().world().digest();
+        tell(lab, [TURN]);
+        let other = lab.player().timeline().world().digest();
+        tell(lab, [TURN]);
         [here, other]
     };
-    let both = digests(&mut store);
+    let both = digests(&mut lab);
     for from_other in [false, true] {
         if from_other {
-            tell(&mut store, [TURN]);
+            tell(&mut lab, [TURN]);
         }
-        let mut linked = open_paused(&store.link().unwrap());
-        tell(&mut linked, [Msg::Tick(0.0)]);
+        let mut linked = open_paused(&lab.link().unwrap());
+        tell(&mut linked, [Msg::Player(PlayerMsg::Tick(0.0))]);
         assert_eq!(digests(&mut linked), both);
         let mut again = open_paused("");
-        assert!(again.return_to(&store.visit()));
-        tell(&mut again, [Msg::Tick(0.0)]);
-        assert_eq!(again.timeline().world().digest(), both[usize::from(from_other)]);
-        assert_eq!(Page::of_one_run(&again).run.pair, Page::of_one_run(&store).run.pair);
+        assert!(again.return_to(&lab.visit()));
+        tell(&mut again, [Msg::Player(PlayerMsg::Tick(0.0))]);
+        assert_eq!(again.player().timeline().world().digest(), both[usize::from(from_other)]);
+        assert_eq!(Page::of(&again, false).run().pair, Page::of(&lab, false).run().pair);
     }
     // A text, too.
-    let text = scenario::print(&store.scenario());
+    let text = scenario::print(&lab.scenario());
     assert!(text.contains("compare from 300ms raft pre-vote on"), "{text}");
 }
 
 #[test]
 fn an_action_before_the_runs_differ_moves_that_moment() {
-    let mut store = compared(900);
-    tell(&mut store, [Msg::Seek(Time::ms(200)), TURN]);
-    tell(&mut store, [Msg::Act(ServerAction::Crash(NodeId::new(1).unwrap()).into())]);
-    tell(&mut store, [Msg::Seek(Time::ms(900))]);
-    let shown = pair(&store);
+    let mut lab = compared(900);
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(200))), TURN]);
+    tell(
+        &mut lab,
+        [Msg::Player(PlayerMsg::Act(ServerAction::Crash(NodeId::new(1).unwrap()).into()))],
+    );
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(900)))]);
+    let shown = pair(&lab);
     assert!(shown.names.is_changed);
     assert_eq!(shown.since, "since 0:00.200");
-    assert!(store.timeline().world().settings().raft.pre_vote);
+    assert!(lab.player().timeline().world().settings().raft.pre_vote);
 }
 
 #[test]
 fn a_rule_a_profile_and_a_number_of_servers_can_differ() {
-    let mut store = open_paused(RUN);
+    let mut lab = open_paused(RUN);
     let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == "up-to-date-log").unwrap();
-    tell(&mut store, [Msg::Seek(Time::ms(300)), Msg::Settings(SettingsMsg::ShowRule(rule))]);
-    let row = |store: &Store| -> RuleRow {
-        let Content::Rules(rules) =
-            Page::of_one_run(store).drawer.unwrap().content.as_ref().clone()
+    tell(
+        &mut lab,
+        [Msg::Player(PlayerMsg::Seek(Time::ms(300))), Msg::Settings(SettingsMsg::ShowRule(rule))],
+    );
+    let row = |lab: &Lab| -> RuleRow {
+        let Content::Rules(rules) = Page::of(lab, false).drawer.unwrap().content.as_ref().clone()
         else {
             panic!()
         };
         let mut mistakes = rules.subjects.into_iter().flat_map(|subject| subject.mistakes);
         mistakes.find(|mistake| mistake.rule == rule).unwrap().row.unwrap()
     };
-    let (setting_of_rules, off) = row(&store).switch.unwrap();
-    tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(setting_of_rules, off)))]);
-    assert_eq!(row(&store).draft.unwrap().title, "Compare with up-to-date-log off");
-    tell(&mut store, [Msg::Compare(CompareMsg::Start)]);
-    assert_eq!(pair(&store).names.runs, ["on", "off"]);
+    let (setting_of_rules, off) = row(&lab).switch.unwrap();
+    tell(&mut lab, [Msg::Compare(CompareMsg::Choose(Change::Setting(setting_of_rules, off)))]);
+    assert_eq!(row(&lab).draft.unwrap().title, "Compare with up-to-date-log off");
+    tell(&mut lab, [Msg::Compare(CompareMsg::Start)]);
+    assert_eq!(pair(&lab).names.runs, ["on", "off"]);
 
-    tell(&mut store, [Msg::EndComparison, Msg::OpenTool(Tool::Settings)]);
-    tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
-    let choices = view(&store).choices;
+    tell(&mut lab, [Msg::Player(PlayerMsg::EndComparison), Msg::OpenTool(Tool::Settings)]);
+    tell(&mut lab, [Msg::OpenTool(Tool::Compare)]);
+    let choices = view(&lab).choices;
     let servers =
         choices.iter().flat_map(|(_, of)| of).find(|(_, text)| text == "Servers 7").unwrap();
     tell(
-        &mut store,
+        &mut lab,
         [
             Msg::Compare(CompareMsg::Choose(servers.0)),
             Msg::Compare(CompareMsg::TypeValue("3".into())),
         ],
     );
-    let open = view(&store).draft.unwrap();
+    let open = view(&lab).draft.unwrap();
     assert_eq!(
         (open.title.as_str(), open.from, open.is_possible),
         ("Compare with Servers 3", None, true)
     );
-    tell(&mut store, [Msg::Compare(CompareMsg::Start), Msg::Seek(Time::ms(1_500)), TURN]);
-    assert_eq!(Page::of_one_run(&store).run.cluster.servers.len(), 3);
+    tell(
+        &mut lab,
+        [Msg::Compare(CompareMsg::Start), Msg::Player(PlayerMsg::Seek(Time::ms(1_500))), TURN],
+    );
+    assert_eq!(Page::of(&lab, false).run().cluster.servers.len(), 3);
     // Nobody can be cut off who is not there.
-    let left_out = pair(&store).skipped_actions;
+    let left_out = pair(&lab).skipped_actions;
     assert!(left_out[0].starts_with("Servers 3 skipped partition"), "{left_out:?}");
 }
 
 #[test]
 fn a_value_that_cannot_be_is_reported_and_the_same_value_is_no_difference() {
-    let mut store = open_paused(RUN);
+    let mut lab = open_paused(RUN);
     let heartbeat = setting("heartbeat");
-    tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
-    let own = heartbeat.get(store.timeline().world().settings());
-    tell(&mut store, [Msg::Compare(CompareMsg::Choose(Change::Setting(heartbeat, own)))]);
-    assert!(!view(&store).draft.unwrap().is_possible);
-    tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("soon".into()))]);
-    let open = view(&store).draft.unwrap();
+    tell(&mut lab, [Msg::OpenTool(Tool::Compare)]);
+    let own = heartbeat.get(lab.player().timeline().world().settings());
+    tell(&mut lab, [Msg::Compare(CompareMsg::Choose(Change::Setting(heartbeat, own)))]);
+    assert!(!view(&lab).draft.unwrap().is_possible);
+    tell(&mut lab, [Msg::Compare(CompareMsg::TypeValue("soon".into()))]);
+    let open = view(&lab).draft.unwrap();
     assert!(open.is_invalid && !open.is_possible);
     assert_eq!(open.value.unwrap().1, "soon");
-    tell(&mut store, [Msg::Compare(CompareMsg::TypeValue("80".into()))]);
-    assert!(view(&store).draft.unwrap().is_possible);
+    tell(&mut lab, [Msg::Compare(CompareMsg::TypeValue("80".into()))]);
+    assert!(view(&lab).draft.unwrap().is_possible);
 }
 
 #[test]
 fn a_setting_that_is_changed_in_the_past_keeps_what_people_did_later() {
-    let mut store = open_paused(RUN);
-    let actions = store.timeline().branch().script().actions.len();
-    tell(&mut store, [Msg::Seek(Time::ms(1_200)), Msg::Seek(Time::ms(300))]);
+    let mut lab = open_paused(RUN);
+    let actions = lab.player().timeline().branch().script().actions.len();
+    tell(
+        &mut lab,
+        [
+            Msg::Player(PlayerMsg::Seek(Time::ms(1_200))),
+            Msg::Player(PlayerMsg::Seek(Time::ms(300))),
+        ],
+    );
     let pre_vote = setting("raft pre-vote");
-    tell(&mut store, [Msg::Settings(SettingsMsg::Set(pre_vote, SettingValue::Switch(true)))]);
-    assert_eq!(store.timeline().branches().len(), 2);
-    assert_eq!(store.timeline().branch().script().actions.len(), actions + 1);
-    tell(&mut store, [Msg::Undo]);
-    assert_eq!(store.timeline().branch().script().actions.len(), actions);
+    tell(&mut lab, [Msg::Settings(SettingsMsg::Set(pre_vote, SettingValue::Switch(true)))]);
+    assert_eq!(lab.player().timeline().branches().len(), 2);
+    assert_eq!(lab.player().timeline().branch().script().actions.len(), actions + 1);
+    tell(&mut lab, [Msg::Undo]);
+    assert_eq!(lab.player().timeline().branch().script().actions.len(), actions);
 }
 
 #[test]
 fn a_run_that_another_one_replaced_comes_back_with_its_compared_run() {
-    let mut store = compared(700);
-    let before = Page::of_one_run(&store).run.pair;
-    tell(&mut store, [Msg::OpenLesson("clean-election")]);
-    assert!(Page::of_one_run(&store).run.pair.is_none());
-    tell(&mut store, [Msg::Undo]);
-    assert_eq!(Page::of_one_run(&store).run.pair, before);
-    let (compared, _) = store.timeline().compared().unwrap();
-    tell(&mut store, [Msg::SwitchBranch(compared)]);
-    assert_eq!(store.timeline().current(), compared);
-    assert!(Page::of_one_run(&store).run.pair.unwrap().is_changed);
+    let mut lab = compared(700);
+    let before = in_lab(&lab).run().pair.clone();
+    tell(&mut lab, [Msg::OpenLesson("clean-election")]);
+    assert!(in_lab(&lab).run().pair.is_none());
+    tell(&mut lab, [Msg::Undo]);
+    assert_eq!(in_lab(&lab).run().pair, before);
+    let (compared, _) = lab.player().timeline().compared().unwrap();
+    tell(&mut lab, [Msg::Player(PlayerMsg::SwitchBranch(compared))]);
+    assert_eq!(lab.player().timeline().current(), compared);
+    assert!(in_lab(&lab).run().pair.clone().unwrap().is_changed);
 }
 
 #[test]
 fn an_action_that_only_one_run_takes_is_announced_until_that_is_dismissed() {
-    let mut store = open_paused(
+    let mut lab = open_paused(
         "raft-scenario 1\nservers 3\nseed 1\nnetwork latency 10ms\ncompare client sessions 8\nat 10ms timeout S1\n\
          at 100ms put x foo\nat 300ms append x bar\nat 315ms crash S1\nat 900ms retry 2\n",
     );
-    tell(&mut store, [Msg::Seek(Time::ms(800))]);
-    assert_eq!(Page::of_one_run(&store).chrome.notice, None);
-    tell(&mut store, [Msg::Seek(Time::ms(1_100))]);
-    let mut reader = open_paused(&store.shared_link().unwrap());
-    tell(&mut reader, [Msg::Seek(Time::ms(1_100))]);
-    for store in [&store, &reader] {
-        let notice = Page::of_one_run(store).chrome.notice.unwrap();
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(800)))]);
+    assert_eq!(Page::of(&lab, false).chrome.notice, None);
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(1_100)))]);
+    let mut reader = open_paused(&lab.shared_link().unwrap());
+    tell(&mut reader, [Msg::Player(PlayerMsg::Seek(Time::ms(1_100)))]);
+    for lab in [&lab, &reader] {
+        let notice = Page::of(lab, false).chrome.notice.unwrap();
         assert!(
             notice.text.contains("skipped retry 2") && notice.text.contains("a different request"),
             "{notice:?}"
         );
         assert!(!notice.is_error, "a picture and an embed still show the run");
     }
-    tell(&mut store, [Msg::DismissNotice]);
-    assert_eq!(Page::of_one_run(&store).chrome.notice, None);
+    tell(&mut lab, [Msg::Player(PlayerMsg::DismissNotice)]);
+    assert_eq!(Page::of(&lab, false).chrome.notice, None);
 }
 
 #[test]
@@ -279,54 +299,51 @@ fn choosing_another_rule_keeps_the_form_open() {
         let off = SettingValue::Rules(raft::RuleSet::NONE.with(rule));
         Msg::Compare(CompareMsg::Choose(Change::Setting(setting("rules off"), off)))
     };
-    let mut store = open_paused("servers=3&at=1s;compare");
-    tell(&mut store, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
-    assert!(view(&store).draft.is_some_and(|it| it.title.contains("up-to-date-log")));
-    tell(&mut store, [without(raft::Rule::LogNotUpToDate)]);
-    assert_eq!(view(&store).draft, None);
+    let mut lab = open_paused("servers=3&at=1s;compare");
+    tell(&mut lab, [without(raft::Rule::KeepsVote), without(raft::Rule::LogNotUpToDate)]);
+    assert!(view(&lab).draft.is_some_and(|it| it.title.contains("up-to-date-log")));
+    tell(&mut lab, [without(raft::Rule::LogNotUpToDate)]);
+    assert_eq!(view(&lab).draft, None);
 }
 
 #[test]
 fn a_comparison_begins_at_the_start() {
-    let mut store = open_paused(RUN);
-    tell(&mut store, [Msg::Seek(Time::ms(1_000))]);
-    tell(
-        &mut store,
-        [Msg::Compare(CompareMsg::Choose(pre_vote())), Msg::Compare(CompareMsg::Start)],
-    );
-    let pair = view(&store).pair.unwrap();
+    let mut lab = open_paused(RUN);
+    tell(&mut lab, [Msg::Player(PlayerMsg::Seek(Time::ms(1_000)))]);
+    tell(&mut lab, [Msg::Compare(CompareMsg::Choose(pre_vote())), Msg::Compare(CompareMsg::Start)]);
+    let pair = view(&lab).pair.unwrap();
     assert!(pair.first_difference.is_some() && pair.since == "from the start");
 }
 
 #[test]
 fn a_violation_of_one_run_is_listed() {
-    let mut store = open_paused("lesson/figure-8-in-paxos;step.5;compare");
-    tell(&mut store, [Msg::Tick(0.0)]);
-    let (name, runs) = &view(&store).pair.unwrap().stats[0];
+    let mut lab = open_paused("lesson/figure-8-in-paxos;step.5;compare");
+    tell(&mut lab, [Msg::Player(PlayerMsg::Tick(0.0))]);
+    let (name, runs) = &view(&lab).pair.unwrap().stats[0];
     assert_eq!((*name, runs), ("First violation", &["–".into(), "Leader Completeness".into()]));
 }
 
 #[test]
 fn a_system_is_offered_only_with_its_real_times() {
     for profile in ["hashicorp-1.7", "consul"] {
-        let mut store = open_paused(&format!("raft-scenario 1\nprofile {profile}\n"));
-        tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
+        let mut lab = open_paused(&format!("raft-scenario 1\nprofile {profile}\n"));
+        tell(&mut lab, [Msg::OpenTool(Tool::Compare)]);
 
-        let names = view(&store).choices.into_iter().flat_map(|(_, of)| of).map(|(_, name)| name);
+        let names = view(&lab).choices.into_iter().flat_map(|(_, of)| of).map(|(_, name)| name);
         assert_eq!(names.filter(|name| name.contains("etcd")).collect::<Vec<_>>(), ["etcd 3.6"]);
     }
 }
 
 /// A run with these lines at its end, beside the one that this click on ≠ starts.
-fn compared_from_start(lines: &str, change: impl FnOnce(&mut Store) -> Change) -> Store {
-    let mut store = crate::support::at_end(lines);
-    let change = change(&mut store);
-    tell(&mut store, [Msg::Compare(CompareMsg::Choose(change)), Msg::Compare(CompareMsg::Start)]);
-    store
+fn compared_from_start(lines: &str, change: impl FnOnce(&mut Lab) -> Change) -> Lab {
+    let mut lab = crate::support::at_end(lines);
+    let change = change(&mut lab);
+    tell(&mut lab, [Msg::Compare(CompareMsg::Choose(change)), Msg::Compare(CompareMsg::Start)]);
+    lab
 }
 
-fn other_script(store: &Store) -> &sim::Script {
-    store.timeline().branches()[store.timeline().compared().unwrap().0.0].script()
+fn other_script(lab: &Lab) -> &sim::Script {
+    lab.player().timeline().branches()[lab.player().timeline().compared().unwrap().0.0].script()
 }
 
 #[test]
@@ -334,12 +351,12 @@ fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
     let lines =
         "seed 7; at 500ms set raft pre-vote on; at 600ms isolate S2; at 1.6s heal; end 2.5s";
     let off = Change::Setting(setting("raft pre-vote"), SettingValue::Switch(false));
-    let store = compared_from_start(lines, |_| off);
+    let lab = compared_from_start(lines, |_| off);
 
-    assert_eq!(pair(&store).names.runs, ["off → on", "off"]);
-    assert!(!other_script(&store).settings_at(Time::NEVER).raft.pre_vote);
+    assert_eq!(pair(&lab).names.runs, ["off → on", "off"]);
+    assert!(!other_script(&lab).settings_at(Time::NEVER).raft.pre_vote);
     assert_eq!(
-        pair(&store).first_difference.unwrap().actions,
+        pair(&lab).first_difference.unwrap().actions,
         ["S2 requested pre-votes for term 2.", "S2 started an election for term 2."]
     );
 }
@@ -347,10 +364,9 @@ fn a_setting_that_the_run_changes_differs_throughout_and_the_names_say_so() {
 #[test]
 fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
     let lines = "seed 7; at 300ms set rules off keeps-vote; at 500ms set rules off keeps-vote commits; end 1s";
-    let store = compared_from_start(lines, |store| {
-        store.dispatch(Msg::OpenTool(Tool::Rules));
-        let Content::Rules(rules) =
-            Page::of_one_run(store).drawer.unwrap().content.as_ref().clone()
+    let lab = compared_from_start(lines, |lab| {
+        lab.dispatch(Msg::OpenTool(Tool::Rules));
+        let Content::Rules(rules) = Page::of(lab, false).drawer.unwrap().content.as_ref().clone()
         else {
             panic!()
         };
@@ -358,44 +374,44 @@ fn comparing_one_struck_rule_leaves_the_times_of_the_others() {
         mistakes.find(|it| it.rule == Rule::Commits).unwrap().row.unwrap().change.unwrap()
     });
 
-    assert_eq!(pair(&store).names.subject, "commits");
-    assert_eq!(pair(&store).names.runs, ["on → off", "on"]);
-    let off_at = |ms| other_script(&store).settings_at(Time::ms(ms)).raft.off.iter().collect();
+    assert_eq!(pair(&lab).names.subject, "commits");
+    assert_eq!(pair(&lab).names.runs, ["on → off", "on"]);
+    let off_at = |ms| other_script(&lab).settings_at(Time::ms(ms)).raft.off.iter().collect();
     let off: [Vec<Rule>; 3] = [100, 400, 600].map(off_at);
     assert_eq!(off, [vec![], vec![Rule::KeepsVote], vec![Rule::KeepsVote]]);
 }
 
 #[test]
 fn changing_the_compared_setting_ends_the_comparison_in_the_shown_run() {
-    let mut store = compared(700);
-    tell(&mut store, [TURN]);
-    let shown = store.timeline().current();
+    let mut lab = compared(700);
+    tell(&mut lab, [TURN]);
+    let shown = lab.player().timeline().current();
 
     tell(
-        &mut store,
+        &mut lab,
         [Msg::Settings(SettingsMsg::Set(setting("raft pre-vote"), SettingValue::Switch(false)))],
     );
-    assert!(Page::of_one_run(&store).run.pair.is_none());
-    assert!(store.timeline().current() >= shown);
-    assert!(store.timeline().branch().script().settings_at(Time::ms(699)).raft.pre_vote);
-    assert!(!store.timeline().world().settings().raft.pre_vote);
+    assert!(Page::of(&lab, false).run().pair.is_none());
+    assert!(lab.player().timeline().current() >= shown);
+    assert!(lab.player().timeline().branch().script().settings_at(Time::ms(699)).raft.pre_vote);
+    assert!(!lab.player().timeline().world().settings().raft.pre_vote);
 }
 
 #[test]
 fn before_the_first_leader_the_texts_fit_the_picture() {
-    let mut store = compared_from_start("seed 7; end 0ms", |_| pre_vote());
-    tell(&mut store, [TURN]);
-    assert!(store.timeline().world().messages().count() > 0);
+    let mut lab = compared_from_start("seed 7; end 0ms", |_| pre_vote());
+    tell(&mut lab, [TURN]);
+    assert!(lab.player().timeline().world().messages().count() > 0);
 
-    let figures = pair(&store).stats;
+    let figures = pair(&lab).stats;
     assert_eq!(figures[0], ("Time without a leader", ["no leader yet"; 2].map(String::from)));
-    assert_eq!(crate::support::run_view(&store).why.hint, "No election has started yet.");
+    assert_eq!(crate::support::run_view(&lab).why.panel.hint, "No election has started yet.");
 }
 
 #[test]
 fn a_remedy_that_was_switched_on_after_the_faults_is_offered_from_the_start() {
-    let offered = |store: &Store| {
-        let mut changes = view(store).choices.into_iter().flat_map(|(_, changes)| changes);
+    let offered = |lab: &Lab| {
+        let mut changes = view(lab).choices.into_iter().flat_map(|(_, changes)| changes);
         changes.find(|(it, _)| it.setting() == pre_vote().setting()).unwrap().0
     };
     let faults = "at 600ms isolate S3\nat 1s heal";
@@ -406,29 +422,32 @@ fn a_remedy_that_was_switched_on_after_the_faults_is_offered_from_the_start() {
         (format!("at 300ms set raft pre-vote on\n{faults}"), off),
         (faults.to_owned(), pre_vote()),
     ] {
-        let mut store = open_paused(&format!("raft-scenario 1\n{actions}\n"));
-        tell(&mut store, [Msg::Seek(Time::ms(1_500)), Msg::OpenTool(Tool::Compare)]);
-        assert_eq!(offered(&store), expected, "{actions}");
+        let mut lab = open_paused(&format!("raft-scenario 1\n{actions}\n"));
+        tell(
+            &mut lab,
+            [Msg::Player(PlayerMsg::Seek(Time::ms(1_500))), Msg::OpenTool(Tool::Compare)],
+        );
+        assert_eq!(offered(&lab), expected, "{actions}");
 
-        tell(&mut store, [CompareMsg::Choose(expected), CompareMsg::Start].map(Msg::Compare));
-        let [original, changed] = pair(&store).names.runs;
+        tell(&mut lab, [CompareMsg::Choose(expected), CompareMsg::Start].map(Msg::Compare));
+        let [original, changed] = pair(&lab).names.runs;
         assert_ne!(original, changed, "{actions}");
 
-        store.dispatch(Msg::Trials(view::tools::TrialsMsg::Show(true)));
-        let saved = format!("{:?}", Page::of(&mut store, false).drawer);
+        lab.dispatch(Msg::Trials(view::tools::TrialsMsg::Show(true)));
+        let saved = format!("{:?}", Page::of(&lab, false).drawer);
         assert!(saved.contains("Pre-vote on") && saved.contains("Pre-vote off"), "{actions}");
     }
 }
 
 #[test]
 fn a_variant_that_equals_the_original_is_refused() {
-    let mut store = open_paused(RUN);
-    tell(&mut store, [Msg::OpenTool(Tool::Compare)]);
+    let mut lab = open_paused(RUN);
+    tell(&mut lab, [Msg::OpenTool(Tool::Compare)]);
     let same = Change::read("heartbeat 50ms").unwrap();
-    tell(&mut store, [Msg::Compare(CompareMsg::Choose(same))]);
-    let draft = view(&store).draft.unwrap();
+    tell(&mut lab, [Msg::Compare(CompareMsg::Choose(same))]);
+    let draft = view(&lab).draft.unwrap();
     assert!(!draft.is_possible && draft.summary.contains("would be the same"));
 
-    tell(&mut store, [Msg::Compare(CompareMsg::Start)]);
-    assert!(view(&store).pair.is_none());
+    tell(&mut lab, [Msg::Compare(CompareMsg::Start)]);
+    assert!(view(&lab).pair.is_none());
 }

@@ -1,12 +1,14 @@
 //! The built-in puzzles, and their screen.
 
-use crate::support::open;
+use crate::support::{WithRun, open};
 use proptest::prelude::RngExt;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use scenario::{Language, MAX_MOVES, SolvedLevel};
-use view::choice::Theme;
-use view::puzzle::{Address, DecisiveStep, Hint, LEVELS, Phase, PuzzleMsg, PuzzleView, Session};
-use view::{LineState, Page, puzzle_fragment};
+use view::Page;
+use view_figure::puzzle::{
+    Address, DecisiveStep, Hint, LEVELS, Phase, PuzzleMsg, PuzzleView, Session, puzzle_fragment,
+};
+use view_player::LineState;
 
 /// A link to each level's solution, its struck line, and the digest of its run. Links promise these for good.
 const SOLVED: [(&str, &str, &str); 10] = [
@@ -52,7 +54,7 @@ const SOLVED: [(&str, &str, &str); 10] = [
 
 fn at(path: &str) -> Session {
     let address = Address::parse(&format!("puzzle/{path}")).expect("an address");
-    Session::open(&address, Language::ENGLISH, Theme::Light).expect("a level")
+    Session::open(&address, Language::ENGLISH).expect("a level")
 }
 
 fn rest(session: &mut Session) -> PuzzleView {
@@ -82,7 +84,7 @@ fn each_link_wins_with_its_digest_and_its_struck_line_saves_correct_raft() {
         let line = if line == "vote-reply.won" { "disk-done.won" } else { line };
         assert_eq!(lines.iter().find(|it| it.is_highlighted).unwrap().id.to_string(), line);
 
-        let world = session.store().timeline().world();
+        let world = session.player().timeline().world();
         assert_eq!(world.record().number, DecisiveStep::of(session.game()).unwrap().record.number);
         assert!(world.violations().is_empty(), "{path}");
     }
@@ -156,8 +158,8 @@ fn a_game_with_detours_is_won_exactly_if_its_plain_run_violates_the_property() {
             "{address}"
         );
         assert_eq!(
-            open(&view.lab_link).timeline().world().digest(),
-            session.store().timeline().world().digest()
+            open(&view.lab_link).player().timeline().world().digest(),
+            session.player().timeline().world().digest()
         );
         outcomes[usize::from(is_violated)] += 1;
     }
@@ -275,7 +277,7 @@ fn the_share_link_of_a_level_opens_as_a_puzzle_and_that_of_its_run_in_the_lab() 
 
         let lab_link = rest(&mut session).lab_link;
         assert_eq!(puzzle_fragment(&lab_link), None);
-        assert!(Page::of_one_run(&open(&lab_link)).run.timeline.to < sim::Time::ms(5_000));
+        assert!(Page::of(&open(&lab_link), false).run().timeline.to < sim::Time::ms(5_000));
     }
 }
 

@@ -6,13 +6,12 @@ use proptest::test_runner::{Config, RngSeed};
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use view::choice::DialogKind;
 use view::msg::Msg;
 use view::saved::{Backup, Key, RunKeeper, SavedRuns, Storage, Version};
-use view::store::Store;
 use view::tools::{ScenarioMsg, TableMsg};
-use view::words::Language;
-use view::{Effect, HistoryStep, Visit};
+use view::{DialogKind, Effect, HistoryStep, Lab, Visit};
+use view_player::PlayerMsg;
+use view_player::words::Language;
 
 /// A browser: the storage of all its tabs, and its clock.
 #[derive(Clone, Default)]
@@ -61,18 +60,18 @@ impl Browser {
     }
 
     fn tab_at(&self, visit: Option<Visit>) -> Tab {
-        let mut store = open("servers=3&at=1s").with_run_ids(self.now() << 20);
+        let mut lab = open("servers=3&at=1s").with_run_ids(self.now() << 20);
         if let Some(visit) = visit {
-            store.dispatch(Msg::Reload(Box::new(visit)));
+            lab.dispatch(Msg::Reload(Box::new(visit)));
         }
         let mut tab = Tab {
             browser: self.clone(),
-            store,
+            lab,
             keeper: RunKeeper::default(),
             runs: SavedRuns::new(self.clone()),
             earlier: Vec::new(),
         };
-        tab.keeper.follow(&mut tab.store, &mut tab.runs, self.now());
+        tab.keeper.follow(&mut tab.lab, &mut tab.runs, self.now());
         tab
     }
 
@@ -93,7 +92,7 @@ impl Browser {
 
 struct Tab {
     browser: Browser,
-    store: Store,
+    lab: Lab,
     keeper: RunKeeper,
     runs: SavedRuns<Browser>,
     /// The entries that Back returns to.
@@ -104,10 +103,10 @@ const HEADER: &str = "raft-scenario 1\n";
 
 impl Tab {
     fn send(&mut self, msg: Msg) {
-        if self.store.dispatch(msg).contains(&Effect::History(HistoryStep::Push)) {
-            self.earlier.extend(self.store.take_previous_visit());
+        if self.lab.dispatch(msg).contains(&Effect::History(HistoryStep::Push)) {
+            self.earlier.extend(self.lab.take_previous_visit());
         }
-        self.keeper.follow(&mut self.store, &mut self.runs, self.browser.now());
+        self.keeper.follow(&mut self.lab, &mut self.runs, self.browser.now());
     }
 
     fn edit(&mut self, msg: ScenarioMsg) {
@@ -125,7 +124,7 @@ impl Tab {
     }
 
     fn crash(&mut self, number: u8) {
-        self.send(Msg::Act(sim::ServerAction::Crash(server(number)).into()));
+        self.send(Msg::Player(PlayerMsg::Act(sim::ServerAction::Crash(server(number)).into())));
     }
 
     fn note(&mut self, text: &str) {
@@ -135,7 +134,7 @@ impl Tab {
 
     /// The user's text in the scenario editor.
     fn text(&self) -> Option<String> {
-        let visit = self.store.visit();
+        let visit = self.lab.visit();
         visit.draft.or(visit.text)
     }
 }
@@ -250,7 +249,7 @@ fn undo_in_a_table_adds_one_version_and_loses_no_note() {
         tab.send(Msg::Table(edit));
     }
     tab.send(Msg::Undo);
-    assert_eq!(tab.store.scenario().notes.len(), 1);
+    assert_eq!(tab.lab.scenario().notes.len(), 1);
 
     tab.send(Msg::Table(TableMsg::Note("Typed last".into())));
     tab.send(Msg::Undo);
@@ -277,7 +276,7 @@ fn a_run_that_outgrows_a_link_keeps_its_last_version() {
 
     let restart = [sim::ServerAction::Crash(server(1)), sim::ServerAction::Restart(server(1))];
     let actions = restart.into_iter().cycle().take(scenario::limits::MAX_ACTIONS + 1);
-    tab.send(Msg::ActAll(actions.map(Into::into).collect()));
+    tab.send(Msg::Player(PlayerMsg::ActAll(actions.map(Into::into).collect())));
     assert!(tab.keeper.is_too_long());
     assert_eq!(browser.list(), stored);
 }
@@ -299,7 +298,7 @@ fn what_is_only_opened_is_not_listed() {
         Msg::Table(TableMsg::Key("4".into())),
         Msg::Undo,
         Msg::Table(TableMsg::Close),
-        Msg::Act(sim::ServerAction::Crash(server(1)).into()),
+        Msg::Player(PlayerMsg::Act(sim::ServerAction::Crash(server(1)).into())),
         Msg::Undo,
     ] {
         tab.send(msg);
@@ -352,8 +351,8 @@ fn a_deleted_run_returns_only_if_it_is_changed() {
     let mut tab = browser.tab();
     tab.run(ScenarioMsg::Edit, "seed 1");
     browser.versions.borrow_mut().clear();
-    tab.send(Msg::StepForward);
-    tab.send(Msg::TypeRequest("put x".into()));
+    tab.send(Msg::Player(PlayerMsg::StepForward));
+    tab.send(Msg::Player(PlayerMsg::TypeRequest("put x".into())));
     assert_eq!(browser.list().len(), 0);
 
     tab.crash(3);
@@ -382,7 +381,7 @@ fn a_key_costs_the_same_with_many_saved_runs_as_with_none() {
         tab.edit(ScenarioMsg::Edit("the first key starts a version".into()));
 
         browser.accesses.set(0);
-        tab.send(Msg::TypeRequest("put x".into()));
+        tab.send(Msg::Player(PlayerMsg::TypeRequest("put x".into())));
         tab.edit(ScenarioMsg::Edit("the second does not".into()));
         browser.accesses.get()
     };
@@ -480,7 +479,9 @@ fn perform(tab: &mut Tab, gesture: Gesture, number: usize) -> Vec<String> {
         Gesture::Share => (Msg::CopyLink, shown),
         Gesture::Discard => (Msg::Scenario(ScenarioMsg::DiscardDraft), Vec::new()),
         Gesture::RestoreDraft => (Msg::Scenario(ScenarioMsg::RestoreDraft), Vec::new()),
-        Gesture::Crash => (Msg::Act(sim::ServerAction::Crash(server(2)).into()), Vec::new()),
+        Gesture::Crash => {
+            (Msg::Player(PlayerMsg::Act(sim::ServerAction::Crash(server(2)).into())), Vec::new())
+        }
         Gesture::Note => {
             tab.send(Msg::TypeNote(Some("Look".into())));
             (Msg::SaveNote, Vec::new())
@@ -506,7 +507,7 @@ fn perform(tab: &mut Tab, gesture: Gesture, number: usize) -> Vec<String> {
             (Msg::Reload(Box::new(version.visit.clone())), Vec::new())
         }
         Gesture::Reload => {
-            let reloaded = tab.browser.tab_at(Some(tab.store.visit()));
+            let reloaded = tab.browser.tab_at(Some(tab.lab.visit()));
             assert_eq!(reloaded.text(), tab.text());
             *tab = Tab { earlier: tab.earlier.clone(), ..reloaded };
             return Vec::new();

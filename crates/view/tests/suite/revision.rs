@@ -4,8 +4,8 @@
 use crate::support::open;
 use scenario::link::{self, LessonPosition, ShareLink};
 use sim::{Run, Settings};
+use view::Lab;
 use view::msg::Msg;
-use view::store::Store;
 use view::tools::{ScenarioMsg, SettingsMsg};
 
 /// The link that the last release made at a note of a lesson.
@@ -21,8 +21,8 @@ fn old_link(lesson: &scenario::lessons::Lesson, note: usize) -> (String, sim::Di
     (link::encode(&link).unwrap(), run.world().digest())
 }
 
-fn revision(store: &Store) -> u32 {
-    store.timeline().world().settings().revision
+fn revision(lab: &Lab) -> u32 {
+    lab.player().timeline().world().settings().revision
 }
 
 #[test]
@@ -35,11 +35,11 @@ fn an_old_link_to_a_lesson_opens_inside_it_and_stays_there_after_a_reload() {
             assert!(reloaded.return_to(&opened.visit()));
             let shared = open(&opened.visit().fragment);
 
-            for store in [opened, reloaded, shared] {
-                let playback = store.playback();
+            for lab in [opened, reloaded, shared] {
+                let playback = &lab.player().playback;
                 assert_eq!(playback.lesson().unwrap().name, Some(lesson.name));
                 assert!(playback.is_as_written() && !playback.lesson_is_left(), "{}", lesson.name);
-                assert_eq!((revision(&store), store.timeline().world().digest()), (0, digest));
+                assert_eq!((revision(&lab), lab.player().timeline().world().digest()), (0, digest));
             }
         }
     }
@@ -47,13 +47,13 @@ fn an_old_link_to_a_lesson_opens_inside_it_and_stays_there_after_a_reload() {
 
 #[test]
 fn a_new_run_from_the_settings_of_an_old_one_has_the_newest_revision() {
-    let mut store = open("raft-scenario 1\nrevision 0\nat 1s crash S1");
-    assert_eq!(revision(&store), 0);
+    let mut lab = open("raft-scenario 1\nrevision 0\nat 1s crash S1");
+    assert_eq!(revision(&lab), 0);
 
-    store.dispatch(Msg::Settings(SettingsMsg::SetSeed(9)));
-    store.dispatch(Msg::Settings(SettingsMsg::Start));
-    assert_eq!(store.timeline().branch().script().seed, 9);
-    assert_eq!(revision(&store), Settings::REVISION);
+    lab.dispatch(Msg::Settings(SettingsMsg::SetSeed(9)));
+    lab.dispatch(Msg::Settings(SettingsMsg::Start));
+    assert_eq!(lab.player().timeline().branch().script().seed, 9);
+    assert_eq!(revision(&lab), Settings::REVISION);
 }
 
 #[test]
@@ -62,14 +62,14 @@ fn a_stored_run_shows_its_text_as_it_was_typed_with_its_revision() {
     let mut visit = open(&typed.replace("profile", "revision 0\nprofile")).visit();
     visit.text = Some(typed.to_owned());
 
-    let mut store = open("");
-    assert!(store.return_to(&visit));
-    let saved = format!("{:?}", store.dispatch(Msg::Scenario(ScenarioMsg::Save)));
+    let mut lab = open("");
+    assert!(lab.return_to(&visit));
+    let saved = format!("{:?}", lab.dispatch(Msg::Scenario(ScenarioMsg::Save)));
     assert!(saved.contains(r"1\nrevision 0\nprofile paper # mine\nat 0.4s crash S1"), "{saved}");
 
     visit.draft = Some(typed.to_owned());
-    assert!(store.return_to(&visit));
-    assert!(!crate::support::sharing(&store).has_draft);
+    assert!(lab.return_to(&visit));
+    assert!(!crate::support::sharing(&lab).has_draft);
 }
 
 #[test]
@@ -78,9 +78,9 @@ fn a_stored_run_keeps_its_text_although_its_profile_has_gained_autopilot() {
     let mut visit = open(&typed.replace("profile", "raft autopilot off\nprofile")).visit();
     visit.text = Some(typed.to_owned());
 
-    let mut store = open("");
-    assert!(store.return_to(&visit));
-    let saved = format!("{:?}", store.dispatch(Msg::Scenario(ScenarioMsg::Save)));
+    let mut lab = open("");
+    assert!(lab.return_to(&visit));
+    let saved = format!("{:?}", lab.dispatch(Msg::Scenario(ScenarioMsg::Save)));
     assert!(
         saved.contains(r"1\nraft autopilot off\nprofile consul-1.20 # mine\nat 20s"),
         "{saved}"

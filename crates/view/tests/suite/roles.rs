@@ -1,27 +1,28 @@
 //! The role diagram draws each transition on its arrow, with its cause.
 
 use crate::support::{act, at_end, open, run_view, seek, server};
-use view::drawing::{ArrowDrawing, RolesDrawing};
-use view::geometry::Size;
+use view::Lab;
 use view::msg::Msg;
-use view::store::Store;
 use view::tools::ImportMsg;
+use view_player::PlayerMsg;
+use view_player::drawing::{ArrowDrawing, RolesDrawing};
+use view_player::geometry::Size;
 
 const QUORUM: &str =
     "servers 3; raft pre-vote on; raft check-quorum on; at 0us timeout S1; at 200ms crash S2 S3";
 
-fn drawing(store: &Store) -> RolesDrawing {
+fn drawing(lab: &Lab) -> RolesDrawing {
     let space = Size { width: 600.0, height: 300.0 };
-    RolesDrawing::of(&run_view(store).roles, space, store.language())
+    RolesDrawing::of(&run_view(lab).roles, space, lab.player().language)
 }
 
-fn arrow(store: &Store, roles: &str) -> ArrowDrawing {
-    drawing(store).arrows.into_iter().find(|arrow| arrow.description.contains(roles)).expect(roles)
+fn arrow(lab: &Lab, roles: &str) -> ArrowDrawing {
+    drawing(lab).arrows.into_iter().find(|arrow| arrow.description.contains(roles)).expect(roles)
 }
 
 /// The description of the one highlighted arrow.
-fn lit(store: &Store) -> String {
-    let mut arrows = drawing(store).arrows;
+fn lit(lab: &Lab) -> String {
+    let mut arrows = drawing(lab).arrows;
     arrows.retain(|arrow| format!("{:?}", arrow.shape).contains("LastTransition"));
     assert_eq!(arrows.len(), 1);
     arrows.remove(0).description
@@ -57,11 +58,11 @@ fn the_latest_arrow_has_its_true_cause_and_its_server() {
 
 #[test]
 fn a_forced_recovery_is_not_called_a_restart() {
-    let store = at_end(
+    let lab = at_end(
         "servers 3; at 0us timeout S1; at 200ms crash S1 S2 S3; at 300ms restart S1; \
          at 400ms force-recovery S2 etcd",
     );
-    let found = arrow(&store, "Down → Follower").description;
+    let found = arrow(&lab, "Down → Follower").description;
     assert!(found.starts_with("starts up ×1, is recovered ×1"), "{found}");
 }
 
@@ -72,36 +73,36 @@ fn a_leader_steps_down_for_three_different_causes() {
         ("at 0us timeout S1; at 200ms remove S1", "is removed ×1"),
         ("at 0us timeout S1; at 200ms transfer S2", "finds higher term ×1"),
     ] {
-        let mut store = at_end(lines);
-        store.dispatch(Msg::SeekArrow(arrow(&store, "Leader → Follower").pair));
-        assert!(lit(&store).starts_with(expected), "{}", lit(&store));
+        let mut lab = at_end(lines);
+        lab.dispatch(PlayerMsg::SeekArrow(arrow(&lab, "Leader → Follower").pair));
+        assert!(lit(&lab).starts_with(expected), "{}", lit(&lab));
     }
 }
 
 #[test]
 fn a_single_server_takes_two_arrows_in_one_record() {
-    let store = at_end("servers 1; raft pre-vote on");
-    assert!(arrow(&store, "Follower → Pre-candidate").is_taken);
-    assert!(arrow(&store, "Pre-candidate → Candidate").is_taken);
+    let lab = at_end("servers 1; raft pre-vote on");
+    assert!(arrow(&lab, "Follower → Pre-candidate").is_taken);
+    assert!(arrow(&lab, "Pre-candidate → Candidate").is_taken);
 }
 
 #[test]
 fn a_branch_has_only_the_transitions_before_its_fork() {
-    let mut store = at_end(QUORUM);
-    seek(&mut store, 150);
-    act(&mut store, sim::ServerAction::Crash(server(1)));
-    seek(&mut store, 1_200);
-    assert!(arrow(&store, "→ Down").description.starts_with("crashes as leader ×1 ("));
-    assert!(arrow(&store, "Candidate → Leader").description.contains("×2"));
+    let mut lab = at_end(QUORUM);
+    seek(&mut lab, 150);
+    act(&mut lab, sim::ServerAction::Crash(server(1)));
+    seek(&mut lab, 1_200);
+    assert!(arrow(&lab, "→ Down").description.starts_with("crashes as leader ×1 ("));
+    assert!(arrow(&lab, "Candidate → Leader").description.contains("×2"));
 }
 
 #[test]
 fn an_imported_log_gets_no_cause_and_no_intermediate_step() {
     let log = "t=1 node=S1 role=follower term=1\nt=2 node=S1 role=leader term=2\n\
         t=3 node=S2 role=follower term=2\n";
-    let mut store = open("");
-    store.dispatch(Msg::Import(ImportMsg::Open("a.log".into(), log.into())));
-    store.dispatch(view::msg::Msg::ToEnd);
-    assert!(lit(&store).starts_with("×1 (Follower → Leader). S1 went"), "{}", lit(&store));
-    assert_eq!(drawing(&store).arrows.iter().filter(|arrow| arrow.is_taken).count(), 1);
+    let mut lab = open("");
+    lab.dispatch(Msg::Import(ImportMsg::Open("a.log".into(), log.into())));
+    lab.dispatch(PlayerMsg::ToEnd);
+    assert!(lit(&lab).starts_with("×1 (Follower → Leader). S1 went"), "{}", lit(&lab));
+    assert_eq!(drawing(&lab).arrows.iter().filter(|arrow| arrow.is_taken).count(), 1);
 }

@@ -3,56 +3,55 @@
 
 use crate::support::{act, at_rest, framed, open, pasted, put, seek, server, sharing};
 use sim::{Digest, ServerAction, Target, Time};
-use view::Page;
-use view::choice::{DialogKind, Panel, Tab, Theme};
 use view::msg::Msg;
-use view::panel::Chrome;
-use view::stage::Screen;
-use view::store::Store;
 use view::tools::{Destination, FigureKind, ScenarioMsg, ShareMsg};
-use view::words::Language;
+use view::{DialogKind, Lab, Page};
+use view_figure::{Figure, FigurePage};
+use view_player::choice::{Panel, Tab, Theme};
+use view_player::stage::Screen;
+use view_player::words::Language;
+use view_player::{Player, PlayerMsg};
 
 const LOGS: Panel = Panel::Tab(Tab::Logs);
 const ROLES: Panel = Panel::Tab(Tab::Roles);
 const TASK: &str = "raft-scenario 1\nseed 7\nat 300ms\ngoal Write.\nbutton Write\ndo put x 1\nwhen leader has x = 1\nend 1s";
 
 /// A run in which the author has crashed the leader at 600 ms, and watched until this time.
-fn failover(until_ms: u64) -> Store {
-    let mut store = open("servers=5&seed=7&at=600ms");
-    act(&mut store, ServerAction::Crash(server(1)));
-    seek(&mut store, until_ms);
-    store.dispatch(Msg::OpenDialog(DialogKind::Share));
-    store
+fn failover(until_ms: u64) -> Lab {
+    let mut lab = open("servers=5&seed=7&at=600ms");
+    act(&mut lab, ServerAction::Crash(server(1)));
+    seek(&mut lab, until_ms);
+    lab.dispatch(Msg::OpenDialog(DialogKind::Share));
+    lab
 }
 
-fn choose(store: &mut Store, msg: ShareMsg) {
-    store.dispatch(Msg::Share(msg));
+fn choose(lab: &mut Lab, msg: ShareMsg) {
+    lab.dispatch(Msg::Share(msg));
 }
 
-fn digest(store: &Store) -> Digest {
-    store.timeline().world().digest()
+fn digest(player: &Player) -> Digest {
+    player.timeline().world().digest()
 }
 
 /// The title, the panels, the range in milliseconds and the digest of a player.
-fn shown(player: &Store) -> (String, Vec<Panel>, [u64; 2], Digest) {
-    let Chrome { header, embed, notice, .. } = Chrome::of(player);
+fn shown(player: &Figure) -> (String, Vec<Panel>, [u64; 2], Digest) {
+    let FigurePage { header, frame: embed, notice, .. } = FigurePage::of(player);
     assert_eq!(notice, None);
-    let embed = embed.expect("a player");
     (
         header.title.clone(),
         embed.panels.clone(),
         [embed.from.0 / 1_000, embed.to.0 / 1_000],
-        digest(player),
+        digest(player.player()),
     )
 }
 
 /// Clicks Play, and returns the time at which it starts and the milliseconds until it stops.
-fn play(player: &mut Store) -> (Time, u32) {
-    player.dispatch(Msg::PlayOrPause);
-    let start = player.timeline().now();
+fn play(player: &mut Figure) -> (Time, u32) {
+    player.dispatch(PlayerMsg::PlayOrPause);
+    let start = player.player().timeline().now();
     let mut ms = 0;
-    while player.is_moving() && ms < 60_000 {
-        player.dispatch(Msg::Tick(20.0));
+    while player.player().is_moving() && ms < 60_000 {
+        player.dispatch(PlayerMsg::Tick(20.0));
         ms += 20;
     }
     (start, ms)
@@ -65,9 +64,13 @@ fn the_default_shows_what_the_author_saw_and_plays_what_they_did_in_seconds() {
         let view = sharing(&lab);
         assert!(view.figure.title.starts_with("S1 crashes"), "{}", view.figure.title);
 
-        let expected =
-            (view.figure.title.clone(), vec![Panel::Cluster, LOGS], [550, until], digest(&lab));
-        let preview = view.figure.player(&lab);
+        let expected = (
+            view.figure.title.clone(),
+            vec![Panel::Cluster, LOGS],
+            [550, until],
+            digest(lab.player()),
+        );
+        let preview = view.figure.open(&lab, &view.figure.panels);
         for mut player in pasted(&view.exports).into_iter().chain([preview]) {
             assert_eq!(shown(&player), expected);
             let (start, ms) = play(&mut player);
@@ -82,12 +85,12 @@ fn a_figure_ends_between_two_events_of_the_same_time() {
     let mut lab = open("servers=5&seed=11&at=600ms");
     act(&mut lab, ServerAction::Crash(server(1)));
     act(&mut lab, ServerAction::Crash(server(3)));
-    lab.dispatch(Msg::StepBack);
+    lab.dispatch(PlayerMsg::StepBack);
 
     for mut player in pasted(&sharing(&lab).exports) {
-        assert_eq!(digest(&player), digest(&lab));
+        assert_eq!(digest(player.player()), digest(lab.player()));
         play(&mut player);
-        assert_eq!(digest(&player), digest(&lab));
+        assert_eq!(digest(player.player()), digest(lab.player()));
     }
 }
 
@@ -119,11 +122,11 @@ fn every_form_follows_the_title_the_panels_and_the_range() {
     }
     choose(&mut lab, ShareMsg::From(Time::ms(100)));
     choose(&mut lab, ShareMsg::Until(Time::ms(900)));
-    assert_eq!(Chrome::of(&lab).header.title, title);
+    assert_eq!(Page::of(&lab, false).chrome.header.title, title);
 
     let mut at_end = failover(900);
     at_end.dispatch(Msg::CloseDialog);
-    let expected = (title.to_owned(), vec![ROLES, LOGS], [100, 900], digest(&at_end));
+    let expected = (title.to_owned(), vec![ROLES, LOGS], [100, 900], digest(at_end.player()));
     for player in pasted(&sharing(&lab).exports) {
         assert_eq!(shown(&player), expected);
     }
@@ -133,10 +136,12 @@ fn every_form_follows_the_title_the_panels_and_the_range() {
 fn the_ends_of_a_range_never_cross_and_one_panel_stays() {
     let mut lab = failover(1_200);
     choose(&mut lab, ShareMsg::Until(Time::ms(100)));
-    assert_eq!(lab.timeline().now(), Time::ms(550));
+    assert_eq!(lab.player().timeline().now(), Time::ms(550));
     choose(&mut lab, ShareMsg::From(Time::ms(900)));
     assert_eq!(sharing(&lab).figure.range(), None);
-    assert!(pasted(&sharing(&lab).exports).iter().all(|it| digest(it) == digest(&lab)));
+    assert!(
+        pasted(&sharing(&lab).exports).iter().all(|it| digest(it.player()) == digest(lab.player()))
+    );
 
     for panel in [Panel::Stage, LOGS, Panel::Stage] {
         choose(&mut lab, ShareMsg::TogglePanel(panel));
@@ -180,12 +185,15 @@ fn a_typed_title_is_one_change_that_survives_a_reload_and_later_actions() {
     let view = sharing(&later);
     assert_eq!(scenario::parse(&view.text).unwrap().script.actions.len(), 2);
     for player in pasted(&view.exports) {
-        assert_eq!((shown(&player).0.as_str(), digest(&player)), ("My run", digest(&later)));
+        assert_eq!(
+            (shown(&player).0.as_str(), digest(player.player())),
+            ("My run", digest(later.player()))
+        );
     }
 
     lab.dispatch(Msg::Undo);
-    assert_eq!(Chrome::of(&lab).header.title, "");
-    assert_eq!(lab.timeline().branch().script().actions.len(), 1);
+    assert_eq!(Page::of(&lab, false).chrome.header.title, "");
+    assert_eq!(lab.player().timeline().branch().script().actions.len(), 1);
 }
 
 #[test]
@@ -194,12 +202,13 @@ fn a_step_keeps_its_note_and_plays_from_its_own_action() {
     let view = sharing(&lab);
     assert_eq!(view.typed_title, None);
 
-    let sentence = |store: &Store| {
-        Page::of(&mut store.clone(), false).stage.unwrap().narration.main_text.clone()
-    };
+    let sentence = Page::of(&lab, false).stage.unwrap().narration.main_text;
     for player in pasted(&view.exports) {
-        assert_eq!((shown(&player).2, digest(&player)), ([3_950, 5_300], digest(&lab)));
-        assert_eq!(sentence(&player), sentence(&lab));
+        assert_eq!(
+            (shown(&player).2, digest(player.player())),
+            ([3_950, 5_300], digest(lab.player()))
+        );
+        assert_eq!(FigurePage::of(&player).stage.unwrap().narration.main_text, sentence);
     }
 }
 
@@ -210,10 +219,12 @@ fn the_second_run_of_a_lesson_and_the_pins_are_in_every_form() {
 
     for lab in [at_rest(open("lesson/lossy-link;step.6")), left] {
         let view = sharing(&lab);
-        for player in pasted(&view.exports).into_iter().chain([view.figure.player(&lab)]) {
+        for player in
+            pasted(&view.exports).into_iter().chain([view.figure.open(&lab, &view.figure.panels)])
+        {
             assert_eq!(
-                (digest(&player), player.playback().pins()),
-                (digest(&lab), lab.playback().pins())
+                (digest(player.player()), player.player().playback.pins()),
+                (digest(lab.player()), lab.player().playback.pins())
             );
         }
     }
@@ -224,7 +235,9 @@ fn a_task_from_its_beginning_does_not_give_the_attempt_away() {
     let mut lab = open(TASK);
     act(&mut lab, put(Target::Leader, "x"));
     seek(&mut lab, 500);
-    assert!(pasted(&sharing(&lab).exports).iter().all(|it| digest(it) == digest(&lab)));
+    assert!(
+        pasted(&sharing(&lab).exports).iter().all(|it| digest(it.player()) == digest(lab.player()))
+    );
 
     lab.dispatch(Msg::OpenDialog(DialogKind::Share));
     choose(&mut lab, ShareMsg::FromStart(true));
@@ -243,7 +256,7 @@ fn a_title_does_not_shorten_the_scenario_or_join_the_typing_before_it() {
     lab.dispatch(Msg::OpenDialog(DialogKind::Share));
     choose(&mut lab, ShareMsg::Title("Late".to_owned()));
     lab.dispatch(Msg::Undo);
-    assert_eq!(lab.timeline().branch().script().actions.len(), 1);
+    assert_eq!(lab.player().timeline().branch().script().actions.len(), 1);
 
     let mut lab = failover(10_000);
     choose(&mut lab, ShareMsg::Title("Late".to_owned()));
@@ -255,10 +268,11 @@ fn a_link_with_notes_keeps_them_in_a_small_frame() {
     let link = |settings: &str| {
         open(&format!("raft-scenario 1\n{settings}\nat 300ms\nnote First.\n")).link().unwrap()
     };
-    assert_eq!(framed(&link("servers 3"), 360.0, 480.0).screen(), Screen::Stage);
+    assert!(framed(&link("servers 3"), 360.0, 480.0).is_none());
+    assert_eq!(open(&link("servers 3")).screen(), Screen::Stage);
 
     // The stage has no room for so many servers.
-    let embed = Chrome::of(&framed(&link("servers 11"), 360.0, 480.0)).embed.unwrap();
+    let embed = FigurePage::of(&framed(&link("servers 11"), 360.0, 480.0).unwrap()).frame;
     assert_eq!(embed.panels, [Panel::Cluster, Panel::Tab(Tab::Lesson)]);
 }
 
@@ -266,12 +280,15 @@ fn a_link_with_notes_keeps_them_in_a_small_frame() {
 fn an_address_opens_share_with_its_figure() {
     let lab =
         at_rest(open("lesson/cut-off-leader;step.3;panels.roles.logs;range.200000.1500000;share"));
-    assert!(Page::of_one_run(&lab).dialog.is_some());
+    assert!(Page::of(&lab, false).dialog.is_some());
     let (_, panels, range, _) = shown(&pasted(&sharing(&lab).exports)[0]);
     assert_eq!((panels, range), (vec![ROLES, LOGS], [200, 1_500]));
 
     for word in ["panels.log", "range.1s", "range.5.x"] {
-        let notice = Chrome::of(&crate::support::open_any(&format!("lab;{word}"))).notice.unwrap();
+        let notice = Page::of(&crate::support::open_any(&format!("lab;{word}")), false)
+            .chrome
+            .notice
+            .unwrap();
         assert!(notice.text.contains(word), "{}", notice.text);
     }
 }
@@ -293,7 +310,7 @@ fn a_page_that_is_not_public_starts_with_pictures() {
         [("https://a.example/", Destination::Web), ("http://localhost:8080/", Destination::Slides)]
     {
         let view =
-            sharing(&Store::open(address, "servers=3&at=1s", Language::ENGLISH, Theme::System));
+            sharing(&Lab::open(address, "servers=3&at=1s", Language::ENGLISH, Theme::System));
         assert_eq!(view.destination, destination);
         assert_eq!(view.exports.markdown.contains(address), destination == Destination::Web);
     }
@@ -304,15 +321,21 @@ fn a_share_link_becomes_a_player_only_in_a_frame_that_is_too_small_for_the_lab()
     let lab = failover(1_200);
     let link = lab.link().unwrap();
     let panels = |address: &str, width, height| {
-        let store = framed(address, width, height);
-        Chrome::of(&store).embed.map(|embed| (embed.panels.clone(), digest(&store)))
+        let figure = framed(address, width, height)?;
+        Some((FigurePage::of(&figure).frame.panels.clone(), digest(figure.player())))
     };
 
     assert_eq!(panels(&link, 761.0, 585.0), None);
     for (width, height) in [(760.0, 585.0), (761.0, 584.0), (708.0, 400.0), (360.0, 480.0)] {
-        assert_eq!(panels(&link, width, height), Some((vec![Panel::Cluster], digest(&lab))));
+        assert_eq!(
+            panels(&link, width, height),
+            Some((vec![Panel::Cluster], digest(lab.player())))
+        );
     }
-    assert_eq!(panels(&link, 700.0, 800.0), Some((vec![Panel::Cluster, LOGS], digest(&lab))));
+    assert_eq!(
+        panels(&link, 700.0, 800.0),
+        Some((vec![Panel::Cluster, LOGS], digest(lab.player())))
+    );
 
     for address in ["lab".to_owned(), format!("{link};lab"), format!("{link};rules")] {
         assert_eq!(panels(&address, 708.0, 400.0), None, "{address}");

@@ -3,34 +3,34 @@
 
 use crate::support::{act, at_rest, open, pasted, put, seek, server, sharing};
 use sim::{BranchId, ServerAction, Target, Time, TimedAction};
-use view::choice::DialogKind;
 use view::msg::Msg;
-use view::store::Store;
 use view::tools::{ScenarioMsg, ShareMsg};
-use view::words::Language;
+use view::{DialogKind, Lab};
+use view_player::words::Language;
+use view_player::{Player, PlayerMsg};
 
-fn add_note(store: &mut Store, text: &str) {
-    store.dispatch(Msg::TypeNote(Some(text.to_owned())));
-    store.dispatch(Msg::SaveNote);
+fn add_note(lab: &mut Lab, text: &str) {
+    lab.dispatch(Msg::TypeNote(Some(text.to_owned())));
+    lab.dispatch(Msg::SaveNote);
 }
 
-fn notes(store: &Store) -> Vec<String> {
-    let notes = store.playback().lesson().map_or(&[][..], |lesson| &lesson.scenario.notes);
+fn notes(player: &Player) -> Vec<String> {
+    let notes = player.playback.lesson().map_or(&[][..], |lesson| &lesson.scenario.notes);
     notes.iter().map(|note| note.text.read(Language::ENGLISH).to_owned()).collect()
 }
 
 /// The runs that others see: from the offline file, the link, and each live form of the figure.
-fn received(store: &Store) -> Vec<Store> {
-    let exports = sharing(store).exports;
-    let mut all = pasted(&exports);
+fn received(lab: &Lab) -> Vec<Player> {
+    let exports = sharing(lab).exports;
+    let mut all: Vec<_> = pasted(&exports).iter().map(|figure| figure.player().clone()).collect();
     for link in [&exports.url, &exports.page.run] {
-        all.insert(0, at_rest(open(link)));
+        all.insert(0, at_rest(open(link)).player().clone());
     }
     all
 }
 
-fn digest(store: &Store) -> sim::Digest {
-    store.timeline().world().digest()
+fn digest(player: &Player) -> sim::Digest {
+    player.timeline().world().digest()
 }
 
 /// A note as it was written.
@@ -41,8 +41,8 @@ struct Written {
     past: Vec<TimedAction>,
 }
 
-fn actions_before(store: &Store, time: Time) -> Vec<TimedAction> {
-    store
+fn actions_before(lab: &Lab, time: Time) -> Vec<TimedAction> {
+    lab.player()
         .timeline()
         .branch()
         .script()
@@ -66,65 +66,60 @@ fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
             (state >> 33) % bound
         };
 
-        let mut store = open(&format!("servers=3&seed={seed}&at=400ms"));
+        let mut lab = open(&format!("servers=3&seed={seed}&at=400ms"));
         let mut written: Vec<Written> = Vec::new();
         for step in 0..14 {
             let id = server(1 + random(3) as u8);
             match random(11) {
-                0 => act(&mut store, ServerAction::Crash(id)),
-                1 => act(&mut store, ServerAction::Restart(id)),
-                2 => act(&mut store, ServerAction::timeout(id, raft::Timer::Election)),
-                3 => act(&mut store, put(Target::Leader, "x")),
-                4 | 5 => seek(&mut store, 50 * random(30)),
-                6 => _ = store.dispatch(Msg::StepBack),
+                0 => act(&mut lab, ServerAction::Crash(id)),
+                1 => act(&mut lab, ServerAction::Restart(id)),
+                2 => act(&mut lab, ServerAction::timeout(id, raft::Timer::Election)),
+                3 => act(&mut lab, put(Target::Leader, "x")),
+                4 | 5 => seek(&mut lab, 50 * random(30)),
+                6 => _ = lab.dispatch(PlayerMsg::StepBack),
                 7 => {
-                    let branch = random(store.timeline().branches().len() as u64);
-                    store.dispatch(Msg::SwitchBranch(BranchId(branch as usize)));
+                    let branch = random(lab.player().timeline().branches().len() as u64);
+                    lab.dispatch(PlayerMsg::SwitchBranch(BranchId(branch as usize)));
                 }
                 8 => {
-                    let visit = Box::new(store.visit());
-                    store = open("");
-                    store.dispatch(Msg::Reload(visit));
+                    let visit = Box::new(lab.visit());
+                    lab = open("");
+                    lab.dispatch(Msg::Reload(visit));
                 }
                 _ => {
                     let text = format!("Note {step}.");
-                    add_note(&mut store, &text);
+                    add_note(&mut lab, &text);
 
-                    let branch = store.timeline().current();
-                    let time = store.timeline().now();
+                    let branch = lab.player().timeline().current();
+                    let time = lab.player().timeline().now();
                     written.retain(|note| (note.branch, note.time) != (branch, time));
-                    written.push(Written {
-                        text,
-                        branch,
-                        time,
-                        past: actions_before(&store, time),
-                    });
+                    written.push(Written { text, branch, time, past: actions_before(&lab, time) });
                 }
             }
 
             let location = format!("seed {seed}, step {step}");
-            let all = received(&store);
+            let all = received(&lab);
             let shared = notes(&all[0]);
             for other in &all {
                 assert_eq!(
                     (digest(other), notes(other)),
-                    (digest(&store), shared.clone()),
+                    (digest(lab.player()), shared.clone()),
                     "{location}"
                 );
             }
-            if !store.playback().lesson_is_left() {
-                assert_eq!(shared, notes(&store), "{location}");
+            if !lab.player().playback.lesson_is_left() {
+                assert_eq!(shared, notes(lab.player()), "{location}");
             }
 
             for note in &written {
                 let is_shared = shared.contains(&note.text);
                 assert!(
-                    is_shared || note.branch != store.timeline().current(),
+                    is_shared || note.branch != lab.player().timeline().current(),
                     "{location}: {}",
                     note.text
                 );
 
-                let is_about_other_run = note.past != actions_before(&store, note.time);
+                let is_about_other_run = note.past != actions_before(&lab, note.time);
                 assert!(!is_shared || !is_about_other_run, "{location}: {}", note.text);
                 with_other_notes += u32::from(is_about_other_run);
             }
@@ -135,55 +130,55 @@ fn what_is_shared_is_on_screen_after_any_actions_rewinds_branches_and_notes() {
 
 #[test]
 fn a_branch_inherits_only_the_notes_from_before_it_began() {
-    let mut store = open("raft-scenario 1\nat 300ms\nnote Early.\nat 1s crash S1\nnote Late.\n");
-    seek(&mut store, 500);
-    act(&mut store, ServerAction::Crash(server(3)));
-    assert_eq!(notes(&received(&store)[0]), ["Early."]);
+    let mut lab = open("raft-scenario 1\nat 300ms\nnote Early.\nat 1s crash S1\nnote Late.\n");
+    seek(&mut lab, 500);
+    act(&mut lab, ServerAction::Crash(server(3)));
+    assert_eq!(notes(&received(&lab)[0]), ["Early."]);
 
-    store.dispatch(Msg::OpenDialog(DialogKind::Share));
-    store.dispatch(Msg::Share(ShareMsg::FromStart(true)));
-    for other in received(&store) {
+    lab.dispatch(Msg::OpenDialog(DialogKind::Share));
+    lab.dispatch(Msg::Share(ShareMsg::FromStart(true)));
+    for other in received(&lab) {
         assert_eq!(other.timeline().now(), Time::ms(300));
-        assert_eq!(other.timeline().branch().script(), store.timeline().branch().script());
+        assert_eq!(other.timeline().branch().script(), lab.player().timeline().branch().script());
     }
 }
 
 #[test]
 fn a_lesson_of_the_course_is_shared_with_the_readers_actions() {
     for name in ["cut-off-leader", "cut-off-leader;step.3"] {
-        let mut store = open(&format!("lesson/{name}"));
-        act(&mut store, ServerAction::Crash(server(2)));
-        assert!(received(&store).iter().all(|other| digest(other) == digest(&store)), "{name}");
+        let mut lab = open(&format!("lesson/{name}"));
+        act(&mut lab, ServerAction::Crash(server(2)));
+        assert!(received(&lab).iter().all(|other| digest(other) == digest(lab.player())), "{name}");
     }
 }
 
 #[test]
 fn the_shown_run_of_a_comparison_is_shared() {
-    let mut store = open("raft-scenario 1\ncompare raft pre-vote on\nat 400ms isolate S2\n");
-    seek(&mut store, 1_500);
-    store.dispatch(Msg::SwapPair);
-    assert!(received(&store).iter().all(|other| digest(other) == digest(&store)));
+    let mut lab = open("raft-scenario 1\ncompare raft pre-vote on\nat 400ms isolate S2\n");
+    seek(&mut lab, 1_500);
+    lab.dispatch(PlayerMsg::SwapPair);
+    assert!(received(&lab).iter().all(|other| digest(other) == digest(lab.player())));
 }
 
 #[test]
 fn share_includes_a_note_that_is_typed_but_not_saved() {
-    let mut store = open("servers=3&at=1s");
-    store.dispatch(Msg::TypeNote(Some("Typed.".to_owned())));
-    assert!(received(&store).iter().all(|other| notes(other) == ["Typed."]));
+    let mut lab = open("servers=3&at=1s");
+    lab.dispatch(Msg::TypeNote(Some("Typed.".to_owned())));
+    assert!(received(&lab).iter().all(|other| notes(other) == ["Typed."]));
 }
 
 #[test]
 fn a_typed_text_that_the_run_has_followed_gets_the_next_action() {
-    let mut store = open("");
+    let mut lab = open("");
     let text = "raft-scenario 1\n# Mine\nservers 3\nat 600ms crash S3\n";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.to_owned())));
-    store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
-    seek(&mut store, 700);
-    act(&mut store, ServerAction::Crash(server(2)));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(text.to_owned())));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(4)));
+    seek(&mut lab, 700);
+    act(&mut lab, ServerAction::Crash(server(2)));
 
-    let effects = store.dispatch(Msg::Scenario(ScenarioMsg::Save));
+    let effects = lab.dispatch(Msg::Scenario(ScenarioMsg::Save));
     let saved = format!("{effects:?}");
     assert!(saved.contains("# Mine") && saved.contains("crash S2"), "{saved}");
-    assert!(!sharing(&store).has_draft);
-    assert!(view::Page::of(&mut store, false).chrome.notice.is_none());
+    assert!(!sharing(&lab).has_draft);
+    assert!(view::Page::of(&lab, false).chrome.notice.is_none());
 }

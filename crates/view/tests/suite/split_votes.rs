@@ -1,29 +1,28 @@
 //! Slow elections: a split vote is called one, and the timeline shows the time without a leader.
 
-use crate::support::at_end;
+use crate::support::{WithRun, at_end};
 use sim::RoleKind;
-use view::Page;
-use view::msg::Msg;
-use view::store::Store;
-use view::tools::{StoryMsg, StoryRow};
+use view::{Lab, Page};
+use view_player::PlayerMsg;
+use view_player::tools::{StoryMsg, StoryRow};
 
 const RIVALS: &str = "at 1ms timeout S1; at 1ms timeout S2";
 
-fn lost_elections(store: &mut Store) -> StoryRow {
-    let story = Page::of(store, false).run.story.expect("a story");
+fn lost_elections(lab: &mut Lab) -> StoryRow {
+    let story = Page::of(lab, false).run().why.story.clone().expect("a story");
     story.rows.iter().rfind(|row| row.sentence.contains("failed to win")).expect("a row").clone()
 }
 
 #[test]
 fn go_there_shows_the_candidates_of_a_split_vote() {
-    let store = &mut at_end(&format!("at 0us crash S4 S5; {RIVALS}; end 1s"));
-    let row = lost_elections(store);
+    let lab = &mut at_end(&format!("at 0us crash S4 S5; {RIVALS}; end 1s"));
+    let row = lost_elections(lab);
     assert!(row.sentence.contains("split vote"), "{row:?}");
 
-    store.dispatch(Msg::Story(StoryMsg::Open(Some(row.position))));
-    let reason = lost_elections(store).reason.unwrap();
-    store.dispatch(Msg::Story(StoryMsg::Seek(reason.record)));
-    let servers = &store.timeline().world().servers()[..3];
+    lab.dispatch(PlayerMsg::Story(StoryMsg::Open(Some(row.position))));
+    let reason = lost_elections(lab).reason.unwrap();
+    lab.dispatch(PlayerMsg::Story(StoryMsg::Seek(reason.record)));
+    let servers = &lab.player().timeline().world().servers()[..3];
     assert!(servers.iter().all(|it| it.node().current_term().0 == 1));
     assert!(servers[..2].iter().all(|it| it.role() == RoleKind::Candidate));
 

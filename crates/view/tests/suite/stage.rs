@@ -5,71 +5,71 @@ use crate::support::open_any;
 use raft::NodeId;
 use scenario::{Highlight, Language, lessons};
 use sim::Time;
-use view::Page;
-use view::choice::Tool;
-use view::embed::EmbedOptions;
 use view::msg::Msg;
-use view::stage::{Arrow, Lane, Narration, RingKind, Screen, StageClick, StageMark, marks};
-use view::store::Store;
+use view::{Lab, Page};
+use view_figure::embed::EmbedOptions;
+use view_figure::{Figure, FigureMsg, FigurePage};
+use view_player::PlayerMsg;
+use view_player::choice::Tool;
+use view_player::stage::{Arrow, Lane, Narration, RingKind, Screen, StageClick, StageMark, marks};
 
-fn told(store: &Store) -> Narration {
-    Page::of_one_run(store).stage.unwrap().narration
+fn told(lab: &Lab) -> Narration {
+    Page::of(lab, false).stage.unwrap().narration
 }
 
-fn play(store: &mut Store) {
+fn play(lab: &mut Lab) {
     for _ in 0..300 {
-        store.dispatch(Msg::Tick(100.0));
+        lab.dispatch(PlayerMsg::Tick(100.0));
     }
 }
 
 /// A lesson after so many steps.
-fn after(name: &str, steps: usize) -> Store {
-    let mut store = open_any(name);
+fn after(name: &str, steps: usize) -> Lab {
+    let mut lab = open_any(name);
     for _ in 0..steps {
-        store.dispatch(Msg::NextNote);
-        play(&mut store);
+        lab.dispatch(PlayerMsg::NextNote);
+        play(&mut lab);
     }
-    store
+    lab
 }
 
-fn press(store: &mut Store, number: u8) {
-    store.dispatch(Msg::ClickStage(StageClick::Server(NodeId::new(number).unwrap())));
+fn press(lab: &mut Lab, number: u8) {
+    lab.dispatch(Msg::ClickStage(StageClick::Server(NodeId::new(number).unwrap())));
 }
 
 #[test]
 fn every_lesson_keeps_one_stage_to_its_end() {
     for lesson in lessons::ALL {
-        let mut store = open_any(lesson.name);
-        assert_eq!(store.screen(), Screen::Stage, "{}", lesson.name);
-        let plan = told(&store).scene.stage.size;
+        let mut lab = open_any(lesson.name);
+        assert_eq!(lab.screen(), Screen::Stage, "{}", lesson.name);
+        let plan = told(&lab).scene.stage.size;
         for note in &lesson.scenario().notes {
-            let Narration { scene, main_text: large, remaining_text: rest, .. } = told(&store);
+            let Narration { scene, main_text: large, remaining_text: rest, .. } = told(&lab);
             assert!(
                 format!("{large} {rest}").contains(note.text.read(Language::ENGLISH)),
                 "{large}"
             );
             assert_eq!(scene.stage.size, plan);
-            store.dispatch(Msg::NextNote);
-            play(&mut store);
+            lab.dispatch(PlayerMsg::NextNote);
+            play(&mut lab);
         }
     }
 }
 
 #[test]
 fn a_click_on_a_server_answers_and_the_right_ones_get_a_ring() {
-    let mut store = after("up-to-date-log", 1);
-    let rings = |store: &Store| {
-        told(store).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>()
-    };
-    assert_eq!(told(&store).main_text, "Who can win the next election?");
-    assert_eq!(rings(&store)[..2], [None, Some(RingKind::Clickable)]);
-    press(&mut store, 4);
-    play(&mut store);
+    let mut lab = after("up-to-date-log", 1);
+    let rings =
+        |lab: &Lab| told(lab).scene.stage.servers.iter().map(|it| it.ring).collect::<Vec<_>>();
+    assert_eq!(told(&lab).main_text, "Who can win the next election?");
+    assert_eq!(rings(&lab)[..2], [None, Some(RingKind::Clickable)]);
+    press(&mut lab, 4);
+    play(&mut lab);
     assert_eq!(
-        rings(&store),
+        rings(&lab),
         [None, Some(RingKind::Right), Some(RingKind::Right), Some(RingKind::Faulty), None]
     );
-    assert_eq!(told(&store).scene.stage.servers[3].note(), "your answer");
+    assert_eq!(told(&lab).scene.stage.servers[3].note(), "your answer");
 }
 
 #[test]
@@ -88,44 +88,44 @@ fn entries_are_marked_as_the_text_names_them_and_never_while_a_question_is_open(
 
 #[test]
 fn a_goal_is_reached_with_three_clicks_in_the_picture() {
-    let mut store = after("majorities", 5);
-    press(&mut store, 1);
-    press(&mut store, 2);
-    play(&mut store);
-    assert_eq!(told(&store).scene.button.unwrap().text, "Send x = 2");
-    store.dispatch(Msg::ClickStage(StageClick::Button));
-    play(&mut store);
-    assert_eq!(told(&store).main_text, "✓ Done.");
+    let mut lab = after("majorities", 5);
+    press(&mut lab, 1);
+    press(&mut lab, 2);
+    play(&mut lab);
+    assert_eq!(told(&lab).scene.button.unwrap().text, "Send x = 2");
+    lab.dispatch(Msg::ClickStage(StageClick::Button));
+    play(&mut lab);
+    assert_eq!(told(&lab).main_text, "✓ Done.");
 }
 
 #[test]
 fn the_lab_has_the_same_moment_and_stays_for_visits_links_and_the_next_lesson() {
-    let mut store = after("cut-off-leader", 2);
-    let (link, on_stage) = (store.link(), store.visit());
-    store.dispatch(Msg::SetScreen(Screen::Lab));
-    assert_eq!(store.link(), link);
-    assert_eq!(open_any(&store.shared_link().unwrap()).screen(), Screen::Lab);
-    for (visit, screen) in [(on_stage, Screen::Stage), (store.visit(), Screen::Lab)] {
-        store.return_to(&visit);
-        store.dispatch(Msg::OpenLesson("snapshots"));
-        assert_eq!(store.screen(), screen);
+    let mut lab = after("cut-off-leader", 2);
+    let (link, on_stage) = (lab.link(), lab.visit());
+    lab.dispatch(Msg::SetScreen(Screen::Lab));
+    assert_eq!(lab.link(), link);
+    assert_eq!(open_any(&lab.shared_link().unwrap()).screen(), Screen::Lab);
+    for (visit, screen) in [(on_stage, Screen::Stage), (lab.visit(), Screen::Lab)] {
+        lab.return_to(&visit);
+        lab.dispatch(Msg::OpenLesson("snapshots"));
+        assert_eq!(lab.screen(), screen);
     }
 }
 
 #[test]
 fn a_tool_opens_the_lab() {
     assert_eq!(open_any("lesson/snapshots;rules").screen(), Screen::Lab);
-    let mut store = open_any("lesson/snapshots");
-    store.dispatch(Msg::OpenTool(Tool::Rules));
-    assert_eq!(store.screen(), Screen::Lab);
+    let mut lab = open_any("lesson/snapshots");
+    lab.dispatch(Msg::OpenTool(Tool::Rules));
+    assert_eq!(lab.screen(), Screen::Lab);
 }
 
 #[test]
 fn a_remote_passes_an_open_question_at_its_second_click() {
-    let mut store = after("up-to-date-log", 1);
+    let mut lab = after("up-to-date-log", 1);
     for moves in [false, true] {
-        store.dispatch(Msg::Advance);
-        assert_eq!(store.is_moving(), moves);
+        lab.dispatch(Msg::Advance);
+        assert_eq!(lab.player().is_moving(), moves);
     }
 }
 
@@ -133,25 +133,25 @@ fn a_remote_passes_an_open_question_at_its_second_click() {
 fn an_embedded_stage_says_what_holds_now_and_takes_no_fault_if_it_is_readonly() {
     let embed = |run| {
         let options = EmbedOptions::of("embed&panels=stage&readonly&start=700ms").unwrap();
-        Store::embedded("https://a.example/", run, options, Language::ENGLISH)
+        Figure::open("https://a.example/", run, options, Language::ENGLISH)
     };
-    let mut store = embed("lesson/leader-crashes");
-    assert_eq!(told(&store).main_text, "S1 crashed right after it sent put x 2.");
-    store.dispatch(Msg::Seek(Time::ms(1_200)));
-    press(&mut store, 4);
-    assert_eq!(told(&store).main_text, "S4 leads term 2, and 4 of 5 servers are up.");
-    assert_eq!(told(&store).scene.stage.servers[3].lane, Lane::Leader);
+    let mut figure = embed("lesson/leader-crashes");
+    assert_eq!(caption(&figure).main_text, "S1 crashed right after it sent put x 2.");
+    figure.dispatch(PlayerMsg::Seek(Time::ms(1_200)));
+    figure.dispatch(FigureMsg::ClickStage(StageClick::Server(crate::support::server(4))));
+    assert_eq!(caption(&figure).main_text, "S4 leads term 2, and 4 of 5 servers are up.");
+    assert_eq!(caption(&figure).scene.stage.servers[3].lane, Lane::Leader);
     let crowd = embed("servers=12");
-    assert!(Page::of_one_run(&crowd).stage.is_none(), "it falls back to the cluster");
+    assert!(FigurePage::of(&crowd).stage.is_none(), "it falls back to the cluster");
 }
 
 #[test]
 fn the_actions_of_a_step_are_named_one_at_a_time() {
-    let (mut store, mut text) = (after("why-consensus", 2), Vec::new());
-    store.dispatch(Msg::NextNote);
-    while store.is_moving() {
-        text.extend(Some(told(&store).status).filter(|it| !it.is_empty()));
-        store.dispatch(Msg::Tick(100.0));
+    let (mut lab, mut text) = (after("why-consensus", 2), Vec::new());
+    lab.dispatch(PlayerMsg::NextNote);
+    while lab.player().is_moving() {
+        text.extend(Some(told(&lab).status).filter(|it| !it.is_empty()));
+        lab.dispatch(PlayerMsg::Tick(100.0));
     }
     let tenths: Vec<usize> = text.chunk_by(|a, b| a == b).map(<[String]>::len).collect();
     assert!(tenths.len() == 3 && tenths.iter().all(|it| 20 <= *it), "{tenths:?}");
@@ -167,13 +167,13 @@ fn terms_and_stores_are_shown_where_the_text_speaks_of_them() {
 
 #[test]
 fn an_index_answers_and_the_marks_of_the_next_note_show_what_was_compared() {
-    let mut store = after("conflicting-logs", 1);
-    let (index, position) = told(&store).scene.answers[1];
-    store.dispatch(Msg::ClickStage(StageClick::Answer(position)));
-    play(&mut store);
-    let Narration { scene, main_text: large, .. } = told(&store);
+    let mut lab = after("conflicting-logs", 1);
+    let (index, position) = told(&lab).scene.answers[1];
+    lab.dispatch(Msg::ClickStage(StageClick::Answer(position)));
+    play(&mut lab);
+    let Narration { scene, main_text: large, .. } = told(&lab);
     assert_eq!(large, format!("Up to index {}.", index.0));
-    let shown = |it: &view::stage::StageServer| {
+    let shown = |it: &view_player::stage::StageServer| {
         (it.log.iter().position(|it| it.is_highlighted), it.next_row)
     };
     let shown: Vec<_> = scene.stage.servers.iter().map(shown).collect();
@@ -218,7 +218,7 @@ fn joint_consensus_has_its_room_from_the_first_step_and_counts_both_lists() {
 #[test]
 fn the_picture_does_not_tell_the_majority_while_a_question_asks_for_a_number() {
     let wins = |steps| {
-        let stage = Page::of_one_run(&after("clean-election", steps)).stage.unwrap();
+        let stage = Page::of(&after("clean-election", steps), false).stage.unwrap();
         let condition = marks(&stage.narration.scene).into_iter().find_map(|mark| {
             let StageMark::Arrow(Arrow::Wins, condition, _) = mark else { return None };
             Some(condition)
@@ -246,7 +246,7 @@ fn no_message_is_drawn_to_a_crashed_server() {
 fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
     let embed = |start: &str, run: &str| {
         let options = EmbedOptions::of(&format!("embed&panels=stage&start={start}")).unwrap();
-        told(&Store::embedded("https://a.example/", run, options, Language::ENGLISH))
+        caption(&Figure::open("https://a.example/", run, options, Language::ENGLISH))
     };
     let sentence =
         format!("The leader has x = 1 after a very long{}: so has everybody.", " story".repeat(10));
@@ -255,9 +255,13 @@ fn an_embedded_stage_shows_a_whole_sentence_and_outlines_its_entries() {
     );
     let Narration { main_text: large, scene, .. } = embed("600ms", &run);
     assert_eq!((large, scene.button), (sentence, None));
-    let highlighted = |scene: &view::stage::Scene| {
+    let highlighted = |scene: &view_player::stage::Scene| {
         scene.stage.servers.iter().flat_map(|it| &it.log).filter(|it| it.is_highlighted).count()
     };
     assert_eq!(highlighted(&embed("600ms", &run).scene), 3);
     assert_eq!(highlighted(&embed("229ms", "lesson/clean-election").scene), 3, "by its mark line");
+}
+
+fn caption(figure: &Figure) -> Narration {
+    FigurePage::of(figure).stage.expect("a stage").narration
 }

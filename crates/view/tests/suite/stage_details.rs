@@ -4,38 +4,39 @@
 use crate::support::open_any;
 use raft::Index;
 use scenario::{Language, lessons};
-use view::Page;
-use view::choice::Tool;
 use view::msg::Msg;
-use view::stage::{Screen, StageMark, marks};
-use view::store::Store;
 use view::tools::{Claim, ScenarioMsg, TableMsg};
+use view::{Lab, Page};
+use view_figure::{Figure, FigurePage};
+use view_player::PlayerMsg;
+use view_player::choice::Tool;
+use view_player::stage::{Screen, StageMark, marks};
 
-fn play(store: &mut Store) {
+fn play(lab: &mut Lab) {
     for _ in 0..300 {
-        store.dispatch(Msg::Tick(100.0));
+        lab.dispatch(PlayerMsg::Tick(100.0));
     }
 }
 
 /// A lesson at this step, counted from 1, after playing there.
-fn at(name: &str, step: usize) -> Store {
-    let mut store = open_any(name);
+fn at(name: &str, step: usize) -> Lab {
+    let mut lab = open_any(name);
     for _ in 1..step {
-        store.dispatch(Msg::NextNote);
-        play(&mut store);
+        lab.dispatch(PlayerMsg::NextNote);
+        play(&mut lab);
     }
-    assert_eq!(store.playback().lesson().unwrap().note_index + 1, step);
-    store
+    assert_eq!(lab.player().playback.lesson().unwrap().note_index + 1, step);
+    lab
 }
 
-fn stage_details(store: &mut Store) -> view::stage::Scene {
-    let page = Page::of(store, false);
+fn stage_details(lab: &mut Lab) -> view_player::stage::Scene {
+    let page = Page::of(lab, false);
     assert!(page.stage.is_some(), "it is in the lesson view");
     page.stage.unwrap().narration.scene
 }
 
-fn is_second_run(store: &mut Store) -> bool {
-    stage_details(store).runs.unwrap()[1].is_shown
+fn is_second_run(lab: &mut Lab) -> bool {
+    stage_details(lab).runs.unwrap()[1].is_shown
 }
 
 fn cards(name: &str, step: usize) -> Vec<String> {
@@ -43,51 +44,51 @@ fn cards(name: &str, step: usize) -> Vec<String> {
     cards.iter().map(|it| format!("{} {}: {}", it.server, it.request, it.outcome)).collect()
 }
 
-fn press(store: &mut Store, key: &str) {
-    let msg = crate::support::meaning(key, store).unwrap();
-    store.dispatch(msg);
+fn press(lab: &mut Lab, key: &str) {
+    let msg = crate::support::meaning(key, lab).unwrap();
+    lab.dispatch(msg);
 }
 
 #[test]
 fn the_note_about_the_fix_shows_the_second_run_and_back_shows_the_first() {
-    let mut store = at("lossy-link", 5);
-    let [first, second] = stage_details(&mut store).runs.unwrap();
+    let mut lab = at("lossy-link", 5);
+    let [first, second] = stage_details(&mut lab).runs.unwrap();
     assert!(first.is_shown && second.is_later && second.leaders.is_empty());
     assert_eq!(second.summary, "Shown in step 6");
 
-    store.dispatch(Msg::NextNote);
-    play(&mut store);
-    let [first, second] = stage_details(&mut store).runs.unwrap();
-    assert!(second.is_shown && store.playback().is_at_note());
+    lab.dispatch(PlayerMsg::NextNote);
+    play(&mut lab);
+    let [first, second] = stage_details(&mut lab).runs.unwrap();
+    assert!(second.is_shown && lab.player().playback.is_at_note());
     assert_eq!([first.leaders.len(), second.leaders.len()], [3, 1]);
-    assert_eq!(store.timeline().world().servers()[2].node().current_term().0, 1);
+    assert_eq!(lab.player().timeline().world().servers()[2].node().current_term().0, 1);
 
-    store.dispatch(Msg::PreviousNote);
-    assert!(!is_second_run(&mut store));
+    lab.dispatch(PlayerMsg::PreviousNote);
+    assert!(!is_second_run(&mut lab));
 }
 
 #[test]
 fn both_tabs_know_their_leaders_as_soon_as_a_lesson_opens() {
     for mark in ["", "mark second-run"] {
         let head = "raft-scenario 1\nservers 3\ncompare heartbeat 20ms";
-        let mut store = open_any(&format!("{head}\nat 600ms\nnote Look.\n{mark}"));
-        let tabs = stage_details(&mut store).runs.unwrap();
+        let mut lab = open_any(&format!("{head}\nat 600ms\nnote Look.\n{mark}"));
+        let tabs = stage_details(&mut lab).runs.unwrap();
         assert!(tabs.iter().all(|it| it.leaders.len() == 1), "{mark}: {tabs:?}");
     }
 }
 
 #[test]
 fn earlier_replies_are_shown_for_both_runs_and_only_in_the_step_that_changes_the_run() {
-    let mut store = open_any(
+    let mut lab = open_any(
         "raft-scenario 1\nservers 3\ncompare heartbeat 20ms\nat 600ms put x 1\nat 700ms\nnote A.\n\
          mark client\nat 800ms\nnote B.\nmark second-run\nat 900ms\nnote C.",
     );
     for expected in [1, 0] {
-        store.dispatch(Msg::NextNote);
-        play(&mut store);
+        lab.dispatch(PlayerMsg::NextNote);
+        play(&mut lab);
         for _ in 0..2 {
-            assert_eq!(stage_details(&mut store).clients.unwrap().cards.len(), expected);
-            store.dispatch(Msg::SwapPair);
+            assert_eq!(stage_details(&mut lab).clients.unwrap().cards.len(), expected);
+            lab.dispatch(PlayerMsg::SwapPair);
         }
     }
 }
@@ -99,12 +100,12 @@ fn playing_and_jumping_to_a_note_show_the_same_run() {
         let mut jumped = open_any(lesson.name);
         let mut was_second = false;
         for _ in 1..lesson.scenario().notes.len() {
-            played.dispatch(Msg::NextNote);
+            played.dispatch(PlayerMsg::NextNote);
             play(&mut played);
-            jumped.dispatch(Msg::NextNote);
-            jumped.dispatch(Msg::NextNote);
+            jumped.dispatch(PlayerMsg::NextNote);
+            jumped.dispatch(PlayerMsg::NextNote);
             play(&mut jumped);
-            let digest = |store: &Store| store.timeline().world().digest();
+            let digest = |lab: &Lab| lab.player().timeline().world().digest();
             assert_eq!(digest(&played), digest(&jumped), "{}", lesson.name);
             was_second |= is_second_run(&mut played);
         }
@@ -114,47 +115,50 @@ fn playing_and_jumping_to_a_note_show_the_same_run() {
 
 #[test]
 fn a_link_and_a_visit_keep_the_shown_run_and_an_older_link_keeps_the_first() {
-    let mut store = at("vote-during-lease", 5);
-    let digest = store.timeline().world().digest();
-    let link = store.shared_link().unwrap();
-    assert_eq!(open_any(&link).timeline().world().digest(), digest);
+    let mut lab = at("vote-during-lease", 5);
+    let digest = lab.player().timeline().world().digest();
+    let link = lab.shared_link().unwrap();
+    assert_eq!(open_any(&link).player().timeline().world().digest(), digest);
     assert!(is_second_run(&mut open_any(&link)));
     assert!(!is_second_run(&mut open_any(link.strip_suffix(";second-run").unwrap())));
 
-    let visit = store.visit();
-    store.dispatch(Msg::OpenLesson("snapshots"));
-    store.return_to(&visit);
-    assert!(is_second_run(&mut store));
-    store.dispatch(Msg::SetScreen(Screen::Lab));
-    assert_eq!(store.timeline().world().digest(), digest);
-    let in_lab = open_any(&store.shared_link().unwrap());
-    assert_eq!((in_lab.screen(), in_lab.timeline().world().digest()), (Screen::Lab, digest));
+    let visit = lab.visit();
+    lab.dispatch(Msg::OpenLesson("snapshots"));
+    lab.return_to(&visit);
+    assert!(is_second_run(&mut lab));
+    lab.dispatch(Msg::SetScreen(Screen::Lab));
+    assert_eq!(lab.player().timeline().world().digest(), digest);
+    let in_lab = open_any(&lab.shared_link().unwrap());
+    assert_eq!(
+        (in_lab.screen(), in_lab.player().timeline().world().digest()),
+        (Screen::Lab, digest)
+    );
 }
 
 #[test]
 fn the_second_run_returns_after_the_reader_has_left_the_lesson() {
-    let mut store = at("two-data-centres", 4);
-    let expected = at("two-data-centres", 6).timeline().world().digest();
-    store.dispatch(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(4).unwrap()).into()));
-    assert!(store.playback().lesson_is_left());
+    let mut lab = at("two-data-centres", 4);
+    let expected = at("two-data-centres", 6).player().timeline().world().digest();
+    lab.dispatch(PlayerMsg::Act(sim::ServerAction::Crash(raft::NodeId::new(4).unwrap()).into()));
+    assert!(lab.player().playback.lesson_is_left());
     for _ in 0..2 {
-        store.dispatch(Msg::NextNote);
-        play(&mut store);
+        lab.dispatch(PlayerMsg::NextNote);
+        play(&mut lab);
     }
-    assert!(is_second_run(&mut store));
-    assert_eq!(store.timeline().world().digest(), expected);
+    assert!(is_second_run(&mut lab));
+    assert_eq!(lab.player().timeline().world().digest(), expected);
 }
 
 #[test]
 fn replay_plays_the_second_run_from_the_first_difference() {
-    let mut store = at("power-cut", 5);
-    let end = store.timeline().world().digest();
-    store.dispatch(Msg::ReplayStep);
-    assert!(is_second_run(&mut store) && store.timeline().now() < sim::Time::ms(500));
-    play(&mut store);
-    assert_eq!(store.timeline().world().digest(), end);
-    store.dispatch(Msg::SwapPair);
-    assert!(!is_second_run(&mut store));
+    let mut lab = at("power-cut", 5);
+    let end = lab.player().timeline().world().digest();
+    lab.dispatch(PlayerMsg::ReplayStep);
+    assert!(is_second_run(&mut lab) && lab.player().timeline().now() < sim::Time::ms(500));
+    play(&mut lab);
+    assert_eq!(lab.player().timeline().world().digest(), end);
+    lab.dispatch(PlayerMsg::SwapPair);
+    assert!(!is_second_run(&mut lab));
 }
 
 #[test]
@@ -186,30 +190,30 @@ fn a_card_merges_only_requests_that_overlap() {
 
 #[test]
 fn a_history_plays_in_the_lesson_view_and_names_the_voters_and_undo_returns() {
-    let mut store = open_any("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
-    store.dispatch(Msg::Table(TableMsg::OpenInitial));
-    store.dispatch(Msg::Table(TableMsg::Show(Claim::ExtraRoles)));
-    assert!(store.screen() == Screen::Stage && store.is_moving());
-    let notes = &store.playback().lesson().unwrap().scenario.notes;
+    let mut lab = open_any("raft-scenario 1\nservers 3\nlog S1 1 1\nlog S2 1 2\nlog S3 1");
+    lab.dispatch(Msg::Table(TableMsg::OpenInitial));
+    lab.dispatch(Msg::Table(TableMsg::Show(Claim::ExtraRoles)));
+    assert!(lab.screen() == Screen::Stage && lab.player().is_moving());
+    let notes = &lab.player().playback.lesson().unwrap().scenario.notes;
     let note = notes[2].text.read(Language::ENGLISH);
     assert!(note.starts_with("S2 wins term 2. Its log ends at index 1, term 1."), "{note}");
     assert!(note.contains("votes from S3 (empty log). No voter"), "{note}");
-    store.dispatch(Msg::Undo);
-    assert!(Page::of(&mut store, false).editor.is_some());
+    lab.dispatch(Msg::Undo);
+    assert!(Page::of(&lab, false).editor.is_some());
 }
 
 #[test]
 fn closing_the_editor_of_a_lessons_logs_returns_to_the_moment_of_its_note() {
     let text = "raft-scenario 1\nservers 3\nlog S1 1 1\nat 0us note Before.\nat 1s note After.";
-    let mut store = open_any(text);
-    store.dispatch(Msg::NextNote);
-    store.dispatch(Msg::NextNote);
-    let moment = store.timeline().now();
+    let mut lab = open_any(text);
+    lab.dispatch(PlayerMsg::NextNote);
+    lab.dispatch(PlayerMsg::NextNote);
+    let moment = lab.player().timeline().now();
     assert!(moment > sim::Time::ZERO);
 
-    store.dispatch(Msg::Table(TableMsg::OpenInitial));
-    store.dispatch(Msg::Table(TableMsg::Close));
-    assert_eq!(store.timeline().now(), moment);
+    lab.dispatch(Msg::Table(TableMsg::OpenInitial));
+    lab.dispatch(Msg::Table(TableMsg::Close));
+    assert_eq!(lab.player().timeline().now(), moment);
 }
 
 #[test]
@@ -235,7 +239,7 @@ fn links_are_drawn_only_for_faults_that_a_partition_line_cannot_show() {
 fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
     let known = stage_details(&mut at("forced-recovery", 1)).commit_indexes;
     assert_eq!([known[0], known[3], known[4]], [Index(3), Index(2), Index(2)]);
-    let page = Page::of(&mut at("forced-recovery", 5), false);
+    let page = Page::of(&at("forced-recovery", 5), false);
     let clusters = page.stage.as_ref().unwrap().narration.scene.clusters.clone().unwrap();
     let clusters = clusters.iter().map(|it| (&*it.name, it.columns.clone()));
     assert_eq!(
@@ -258,7 +262,7 @@ fn a_forced_recovery_shows_each_cluster_and_what_each_server_knows() {
 #[test]
 fn a_shortened_log_says_so_and_figure_7_is_whole() {
     let heading = |name, step| {
-        let page = Page::of(&mut at(name, step), false);
+        let page = Page::of(&at(name, step), false);
         let scene = page.stage.clone().unwrap().narration.scene;
         marks(&scene).into_iter().find_map(|mark| {
             let StageMark::Lane(None, [name, _]) = mark else { return None };
@@ -268,7 +272,7 @@ fn a_shortened_log_says_so_and_figure_7_is_whole() {
     assert_eq!(heading("made-fast", 2).unwrap(), "Log");
     assert_eq!(heading("made-fast", 4).unwrap(), "Log: last 8");
     assert_eq!(heading("figure-7", 1).unwrap(), "Log (terms)");
-    let scene = Page::of(&mut open_any("figure-7"), false).stage.unwrap().narration.scene;
+    let scene = Page::of(&open_any("figure-7"), false).stage.unwrap().narration.scene;
     let terms: Vec<String> = scene.stage.servers[2].log.iter().map(|it| scene.entry(it)).collect();
     assert_eq!(terms, ["1", "1", "1", "4"]);
 }
@@ -281,33 +285,33 @@ fn a_lesson_without_elections_has_no_lane_for_candidates() {
 
 #[test]
 fn arrows_and_space_turn_the_steps_also_in_manual_mode() {
-    let place = |store: &Store| store.playback().lesson().unwrap().note_index;
-    let mut store = at("figure-7", 4);
+    let place = |lab: &Lab| lab.player().playback.lesson().unwrap().note_index;
+    let mut lab = at("figure-7", 4);
     for key in [" ", "ArrowRight"] {
-        press(&mut store, key);
-        play(&mut store);
-        assert_eq!((place(&store), store.screen()), (4, Screen::Stage), "{key}");
-        press(&mut store, "ArrowLeft");
-        assert_eq!(place(&store), 3);
+        press(&mut lab, key);
+        play(&mut lab);
+        assert_eq!((place(&lab), lab.screen()), (4, Screen::Stage), "{key}");
+        press(&mut lab, "ArrowLeft");
+        assert_eq!(place(&lab), 3);
     }
-    store.dispatch(Msg::SetScreen(Screen::Lab));
-    let record = store.timeline().record();
-    press(&mut store, "ArrowRight");
-    assert!(place(&store) == 3 && record < store.timeline().record(), "in the lab it steps");
+    lab.dispatch(Msg::SetScreen(Screen::Lab));
+    let record = lab.player().timeline().record();
+    press(&mut lab, "ArrowRight");
+    assert!(place(&lab) == 3 && record < lab.player().timeline().record(), "in the lab it steps");
 }
 
 #[test]
 fn the_end_of_a_presentation_returns_to_the_editor_if_it_began_there() {
-    let mut store = open_any("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
-    store.dispatch(Msg::OpenTool(Tool::Scenario));
-    store.dispatch(Msg::Scenario(ScenarioMsg::Present));
-    assert_eq!(store.screen(), Screen::Present);
-    press(&mut store, "Escape");
-    assert!(Page::of(&mut store, false).drawer.and_then(crate::support::draft).is_some());
+    let mut lab = open_any("raft-scenario 1\nservers 3\nat 50ms\nnote Look.");
+    lab.dispatch(Msg::OpenTool(Tool::Scenario));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Present));
+    assert_eq!(lab.screen(), Screen::Present);
+    press(&mut lab, "Escape");
+    assert!(Page::of(&lab, false).drawer.and_then(crate::support::draft).is_some());
 
-    store.dispatch(Msg::SetScreen(Screen::Present));
-    press(&mut store, "Escape");
-    assert_eq!(store.screen(), Screen::Stage);
+    lab.dispatch(Msg::SetScreen(Screen::Present));
+    press(&mut lab, "Escape");
+    assert_eq!(lab.screen(), Screen::Stage);
 }
 
 #[test]
@@ -329,53 +333,48 @@ fn the_last_step_about_reads_shows_the_read_that_waited() {
     assert_eq!(cards("stale-read", 6), ["S1 get x (ReadIndex): rejected, no leader known"]);
 }
 
-fn embedded(query: &str, run: &str) -> Store {
-    let options = view::embed::EmbedOptions::of(query).unwrap();
-    Store::embedded("https://a.example/", run, options, Language::ENGLISH)
+fn embedded(query: &str, run: &str) -> Figure {
+    let options = view_figure::embed::EmbedOptions::of(query).unwrap();
+    Figure::open("https://a.example/", run, options, Language::ENGLISH)
 }
 
 #[test]
 fn an_embed_draws_the_client_of_its_moment() {
-    let mut store = embedded("?embed&panels=stage&start=1.14s", "lesson/cut-off-leader");
-    let cards = stage_details(&mut store).clients.unwrap().cards;
+    let figure = embedded("?embed&panels=stage&start=1.14s", "lesson/cut-off-leader");
+    let cards = FigurePage::of(&figure).stage.unwrap().narration.scene.clients.unwrap().cards;
     let texts: Vec<_> = cards.iter().map(|it| format!("{}: {}", it.request, it.outcome)).collect();
     assert_eq!(texts, ["put x 7: pending", "put x 9: acknowledged"]);
 }
 
 #[test]
 fn an_embed_of_the_first_run_never_shows_the_note_about_the_second() {
-    let mut store = embedded("?embed&panels=lesson&start=5.3s", "lesson/lossy-link");
-    let note = Page::of(&mut store, false).lesson.map(|it| (*it).clone()).unwrap().note;
+    let figure = embedded("?embed&panels=lesson&start=5.3s", "lesson/lossy-link");
+    let note = FigurePage::of(&figure).lesson.map(|it| (*it).clone()).unwrap().note;
     assert!(note.starts_with("S3 won again"), "{note}");
 }
 
 #[test]
 fn a_merged_card_counts_every_request() {
     let puts = "at 400ms put x 1\n".repeat(250);
-    let mut store =
+    let mut lab =
         open_any(&format!("raft-scenario 1\nservers 3\nseed 7\n{puts}at 2s\nnote A.\nmark client"));
-    assert_eq!(stage_details(&mut store).clients.unwrap().cards[0].request, "250 requests");
+    assert_eq!(stage_details(&mut lab).clients.unwrap().cards[0].request, "250 requests");
 }
 
 #[test]
 fn the_steps_before_a_question_about_votes_do_not_show_the_majority() {
     let hides = |step| {
-        Page::of(&mut at("clean-election", step), false)
-            .stage
-            .unwrap()
-            .narration
-            .scene
-            .hides_majority
+        Page::of(&at("clean-election", step), false).stage.unwrap().narration.scene.hides_majority
     };
     assert_eq!([1, 2, 3, 4, 5].map(hides), [true, true, true, true, false]);
 }
 
 #[test]
 fn followers_whose_terms_share_a_colour_name_them() {
-    let mut store = open_any(
+    let lab = open_any(
         "raft-scenario 1\nservers 3\nmanual on\nterm S1 2\nterm S2 12\nterm S3 3\nnote A.",
     );
-    let servers = Page::of(&mut store, false).stage.unwrap().narration.scene.stage.servers;
+    let servers = Page::of(&lab, false).stage.unwrap().narration.scene.stage.servers;
     let notes: Vec<_> = servers.iter().map(|it| it.note()).collect();
     assert_eq!(notes, ["term 2", "term 12", ""]);
 }
@@ -394,7 +393,7 @@ fn a_second_run_without_a_comparison_gets_a_warning() {
 #[test]
 fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
     type IsShown = fn(&Page) -> bool;
-    fn scene(page: &Page) -> &view::stage::Scene {
+    fn scene(page: &Page) -> &view_player::stage::Scene {
         &page.stage.as_ref().unwrap().narration.scene
     }
     let number = "Look.\nask How many?\nright 2\nwrong 1";
@@ -425,7 +424,7 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
             let run = "raft-scenario 1\nservers 3\nat 0us timeout S1\nat 200ms put x 1";
             let text = format!("{run}\nat 600ms\nnote {note}\nat 700ms\nnote End.\n");
             let printed = scenario::print(&scenario::parse(&text).unwrap());
-            is_shown(&Page::of(&mut open_any(&format!("scenario/{printed}")), false))
+            is_shown(&Page::of(&open_any(&format!("scenario/{printed}")), false))
         });
         assert_eq!(shown, [true, false, false, true], "{detail}");
     }
@@ -434,17 +433,17 @@ fn a_mark_overrides_each_guess_from_the_words_of_a_note() {
 #[test]
 fn a_stage_without_indexes_shows_a_snapshot() {
     let run = "servers 3\nat 0us timeout S1\nat 200ms put balance 2500\nat 400ms snapshot S1";
-    let mut store = open_any(&format!("scenario/raft-scenario 1\n{run}\nat 600ms note Look.\n"));
-    let scene = Page::of(&mut store, false).stage.unwrap().narration.scene;
+    let lab = open_any(&format!("scenario/raft-scenario 1\n{run}\nat 600ms note Look.\n"));
+    let scene = Page::of(&lab, false).stage.unwrap().narration.scene;
     let entries = scene.stage.servers.iter().flat_map(|server| &server.log);
     let texts: Vec<String> = entries.map(|entry| scene.entry(entry)).collect();
     assert_eq!(texts, ["snapshot", "balance=2500", "balance=2500"]);
 }
 
-fn step_of(address: &str) -> view::stage::Scene {
-    let mut store =
-        Store::open("", address, scenario::Language::ENGLISH, view::choice::Theme::Light);
-    Page::of(&mut store, false).stage.unwrap().narration.scene
+fn step_of(address: &str) -> view_player::stage::Scene {
+    let lab =
+        Lab::open("", address, scenario::Language::ENGLISH, view_player::choice::Theme::Light);
+    Page::of(&lab, false).stage.unwrap().narration.scene
 }
 
 #[test]
@@ -464,30 +463,15 @@ fn no_entry_is_crossed_out_just_before_a_question() {
 fn a_file_from_the_list_of_lessons_opens_as_a_lesson_unless_it_has_a_mistake() {
     use view::msg::Msg;
     for (servers, note) in [("3", Some("Mine.")), ("many", None)] {
-        let mut store = Store::open(
+        let mut lab = Lab::open(
             "",
             "lesson/snapshots",
             scenario::Language::ENGLISH,
-            view::choice::Theme::Light,
+            view_player::choice::Theme::Light,
         );
-        store.dispatch(Msg::OpenDialog(view::choice::DialogKind::Lessons));
+        lab.dispatch(Msg::OpenDialog(view::DialogKind::Lessons));
         let file = format!("raft-scenario 1\nservers {servers}\nat 1s\nnote Mine.");
-        store.dispatch(Msg::Scenario(ScenarioMsg::File(file)));
-        assert_eq!(
-            Page::of(&mut store, false).stage.map(|it| it.narration.main_text).as_deref(),
-            note
-        );
+        lab.dispatch(Msg::Scenario(ScenarioMsg::File(file)));
+        assert_eq!(Page::of(&lab, false).stage.map(|it| it.narration.main_text).as_deref(), note);
     }
-}
-
-#[test]
-fn undo_in_an_embed_keeps_the_automatic_speed() {
-    let mut store = embedded("?embed&speed=auto&start=1s", "servers=3");
-    let is_auto = |store: &Store| format!("{:?}", Page::of_one_run(store)).contains('≥');
-    store.dispatch(Msg::Act(sim::ServerAction::Crash(raft::NodeId::new(1).unwrap()).into()));
-    assert!(is_auto(&store));
-
-    store.dispatch(Msg::Undo);
-    assert!(store.timeline().branch().script().actions.is_empty());
-    assert!(is_auto(&store));
 }

@@ -1,11 +1,11 @@
 //! The picture of a walkthrough's step shows what its text tells.
 
 use crate::support::clusters::random_cluster;
-use crate::support::{at_end, open};
+use crate::support::{WithRun, at_end, open};
 use view::Page;
 use view::msg::Msg;
-use view::stage::{EntryView, Lane, Stage};
-use view::tools::StoryMsg;
+use view::tools::WalkthroughMsg;
+use view_player::stage::{EntryView, Lane, Stage};
 
 /// Equal writes on both sides of a partition of servers that are no neighbours.
 const CLICKS: &str = "seed 5; at 400ms put x 1; at 988.637ms crash S1; at 1.189113s restart S1; \
@@ -17,8 +17,8 @@ fn pages(lines: &str) -> Vec<(String, Page)> {
     let mut store = open(&at_end(lines).link().expect("a link"));
     let mut pages = Vec::new();
     loop {
-        store.dispatch(Msg::Story(StoryMsg::ResumeWatching(pages.len())));
-        let page = Page::of(&mut store, false);
+        store.dispatch(Msg::Walkthrough(WalkthroughMsg::ResumeWatching(pages.len())));
+        let page = Page::of(&store, false);
         let lesson = page.lesson.clone().map(|it| (*it).clone()).expect("a step");
         pages.push((lesson.note.clone(), page));
         if lesson.is_last {
@@ -136,7 +136,7 @@ fn a_truncation_of_committed_entries_is_one_sentence_too() {
          at 110ms put y 2; at 150ms crash S1 S2; at 150ms wipe S2; at 150ms restart S2; at 150ms heal; \
          at 151ms timeout S3; at 400ms restart S1; end 1s",
     );
-    let story = Page::of(store, false).run.story.expect("a story");
+    let story = Page::of(store, false).run().why.story.clone().expect("a story");
     let rows: Vec<_> =
         story.rows.iter().map(|row| &row.sentence).filter(|it| it.contains("overwr")).collect();
     assert_eq!(

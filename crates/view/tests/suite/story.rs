@@ -1,26 +1,26 @@
 //! The story in words, and what a link tells its reader.
 
-use crate::support::{act, open, server};
+use crate::support::{WithRun, act, open, server};
 use playback::messages::Narrator;
 use sim::{Action, ServerAction, Time, Timeline};
 use view::tools::ImportMsg;
+use view_player::PlayerMsg;
 
-use view::Page;
 use view::msg::Msg;
-use view::stage::Screen;
-use view::store::Store;
-use view::tools::{StoryMsg, StoryView};
-use view::words::Language;
+use view::{Lab, Page};
+use view_player::stage::Screen;
+use view_player::tools::{StoryMsg, StoryView};
+use view_player::words::Language;
 
-fn played(lines: &str, ms: u64) -> Store {
-    let mut store = open(&format!("raft-scenario 1\n{lines}"));
-    store.dispatch(Msg::Seek(Time::ms(ms)));
-    store
+fn played(lines: &str, ms: u64) -> Lab {
+    let mut lab = open(&format!("raft-scenario 1\n{lines}"));
+    lab.dispatch(PlayerMsg::Seek(Time::ms(ms)));
+    lab
 }
 
 /// The sentences, the oldest first.
-fn sentences(store: &Store) -> Vec<String> {
-    StoryView::of(store)
+fn sentences(lab: &Lab) -> Vec<String> {
+    StoryView::of(lab.player())
         .expect("the story")
         .rows
         .into_iter()
@@ -82,12 +82,12 @@ fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
         actions.sort_unstable();
         let actions = actions.map(|(ms, action)| format!("at {ms}ms {action}")).join("\n");
         let lines = format!("servers 3\nseed {case}\n{snapshots}\n{actions}");
-        let mut store = played(&lines, 500);
+        let mut lab = played(&lines, 500);
         let recovery = Recovery { server: survivor, style };
-        let cost = recovery.cost(store.timeline().world()).expect("a cost");
-        store.dispatch(Msg::Act(Action::Recovery(recovery)));
+        let cost = recovery.cost(lab.player().timeline().world()).expect("a cost");
+        lab.dispatch(PlayerMsg::Act(Action::Recovery(recovery)));
 
-        let told = sentences(&store);
+        let told = sentences(&lab);
         let kinds = [(cost.lost, " was acknowledged at 0."), (cost.forced, "The recovery of")];
         for ((writes, words), total) in kinds.into_iter().zip(&mut totals) {
             let rows: Vec<&String> = told.iter().filter(|row| row.contains(words)).collect();
@@ -105,7 +105,7 @@ fn a_recovery_names_the_writes_that_its_cost_has_predicted() {
 #[test]
 fn a_write_is_called_lost_only_if_no_running_server_has_it() {
     let mut lesson = open("lesson/forced-recovery");
-    lesson.dispatch(Msg::Seek(Time::ms(710)));
+    lesson.dispatch(PlayerMsg::Seek(Time::ms(710)));
     let lost = "y = 2 was acknowledged at 0.501, and lost when S4 was recovered without it.";
     assert_eq!(sentences(&lesson).last().map(String::as_str), Some(lost));
 
@@ -149,11 +149,11 @@ fn every_row_and_reason_of_every_lesson_is_worded_in_every_language() {
 
 #[test]
 fn manual_mode_shows_the_records_until_the_story_is_chosen() {
-    let mut store = open("servers=3&manual=on");
-    act(&mut store, ServerAction::ElectionTimeout(server(2)));
-    assert_eq!(StoryView::of(&store), None);
-    store.dispatch(Msg::Story(StoryMsg::ShowRecords(false)));
-    assert_eq!(sentences(&store), ["S2 started an election for term 1."]);
+    let mut lab = open("servers=3&manual=on");
+    act(&mut lab, ServerAction::ElectionTimeout(server(2)));
+    assert_eq!(StoryView::of(lab.player()), None);
+    lab.dispatch(PlayerMsg::Story(StoryMsg::ShowRecords(false)));
+    assert_eq!(sentences(&lab), ["S2 started an election for term 1."]);
 }
 
 #[test]
@@ -164,9 +164,9 @@ fn an_imported_log_gets_the_rows_that_its_lines_prove() {
 {"time":4,"node":"oak","role":"follower","term":2,"commit":0,"log":[{"term":2,"command":"put x 2"}]}
 {"time":5,"node":"elm","role":"leader","term":2,"commit":1,"log":[{"term":2,"command":"put x 2"}]}
 "#;
-    let mut store = open("");
-    store.dispatch(Msg::Import(ImportMsg::Open("a.log".into(), log.into())));
-    store.dispatch(Msg::ToEnd);
+    let mut lab = open("");
+    lab.dispatch(Msg::Import(ImportMsg::Open("a.log".into(), log.into())));
+    lab.dispatch(PlayerMsg::ToEnd);
     let expected = [
         "oak won term 1.",
         "elm won term 2.",
@@ -174,7 +174,7 @@ fn an_imported_log_gets_the_rows_that_its_lines_prove() {
         "“x=1” was overwritten on oak.",
         "elm committed “x=2”.",
     ];
-    assert_eq!(sentences(&store), expected);
+    assert_eq!(sentences(&lab), expected);
 }
 
 const STALE_READ: &str = "servers 3\nat 0us timeout S1\nat 100ms put x 1\nat 200ms partition S1\n\
@@ -183,24 +183,26 @@ const STALE_READ: &str = "servers 3\nat 0us timeout S1\nat 100ms put x 1\nat 200
 
 #[test]
 fn a_run_is_modified_from_the_moment_at_which_a_rule_is_disabled() {
-    let badge = |ms| Page::of_one_run(&played(STALE_READ, ms)).chrome.header.raft.clone();
+    let badge = |ms| Page::of(&played(STALE_READ, ms), false).chrome.header.raft.clone();
     assert_eq!(badge(398), "standard Raft");
     assert_eq!(badge(400), "modified Raft: confirms-leadership off");
     assert_eq!(badge(500), "modified Raft: confirms-leadership off (earlier)");
 
     let recovered = played("at 400ms crash S2\nat 500ms force-recovery S2 etcd\n", 600);
     assert_eq!(
-        Page::of_one_run(&recovered).chrome.header.raft,
+        Page::of(&recovered, false).chrome.header.raft,
         "modified Raft: forced recovery of S2"
     );
 }
 
 #[test]
 fn a_stale_read_names_the_write_that_it_missed() {
-    let text = Page::of_one_run(&played(STALE_READ, 400))
-        .run
+    let text = Page::of(&played(STALE_READ, 400), false)
+        .run()
         .why
+        .panel
         .violation
+        .clone()
         .expect("a violation")
         .text
         .clone();
@@ -212,12 +214,12 @@ fn a_link_shows_the_note_of_its_moment_and_the_state_after_it() {
     let lines =
         "at 400ms crash S1\nnote First.\nat 700ms crash S2\nnote Second.\nat 800ms crash S3\n";
     let mut reader = open(&played(lines, 900).link().expect("a link"));
-    let stage = Page::of(&mut reader, false).stage.expect("the lesson view").narration;
+    let stage = Page::of(&reader, false).stage.expect("the lesson view").narration;
     assert_eq!(stage.main_text, "Second.");
     assert!(stage.status.starts_with("No quorum"), "{}", stage.status);
 
     reader.dispatch(Msg::SetScreen(Screen::Lab));
-    assert_eq!(Page::of(&mut reader, false).headline.expect("the state").sentence, stage.status);
+    assert_eq!(Page::of(&reader, false).headline.expect("the state").sentence, stage.status);
     reader.dispatch(Msg::OpenLesson("cut-off-leader"));
     assert_eq!(reader.screen(), Screen::Stage);
 }
@@ -229,8 +231,8 @@ fn the_state_names_a_follower_whose_lost_entries_block_all_writes() {
     for (setting, start) in
         [("", "S3 lost acknowledged entries"), ("raft repair-losses on\n", "S1 leads")]
     {
-        let mut store = played(&format!("{setting}{lines}"), 900);
-        let headline = Page::of(&mut store, false).headline.expect("the state");
+        let lab = played(&format!("{setting}{lines}"), 900);
+        let headline = Page::of(&lab, false).headline.expect("the state");
         assert!(
             (headline.sentence.clone() + &headline.detail).contains(start),
             "{}",
@@ -241,17 +243,17 @@ fn the_state_names_a_follower_whose_lost_entries_block_all_writes() {
 
 #[test]
 fn only_a_run_that_the_user_has_changed_is_kept_for_the_next_visit() {
-    let mut store = open("servers=3&at=1s");
+    let mut lab = open("servers=3&at=1s");
     let others =
         [Msg::OpenLesson("cut-off-leader"), Msg::Restart(5), Msg::OpenFragment("servers=7".into())];
     for other in others {
-        assert!(!store.has_work());
-        store.dispatch(Msg::SetScreen(Screen::Lab));
-        act(&mut store, ServerAction::Crash(server(2)));
-        assert!(store.has_work());
-        store.dispatch(other);
+        assert!(!lab.has_work());
+        lab.dispatch(Msg::SetScreen(Screen::Lab));
+        act(&mut lab, ServerAction::Crash(server(2)));
+        assert!(lab.has_work());
+        lab.dispatch(other);
     }
-    assert!(!store.has_work());
+    assert!(!lab.has_work());
 }
 
 #[test]

@@ -4,8 +4,8 @@
 use crate::support::{at_end, headline, open, seek};
 use playback::Wait;
 use playback::messages::Narrator;
-use view::msg::Msg;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 
 const TWO_LEADERS: &str = include_str!("../../../scenario/corpus/rules/one-vote-per-term.raft");
 
@@ -13,7 +13,7 @@ const TWO_LEADERS: &str = include_str!("../../../scenario/corpus/rules/one-vote-
 fn two_leaders_of_a_term_are_both_named_and_only_one_command_at_a_position_is_committed() {
     let mut store = open(TWO_LEADERS);
     seek(&mut store, 72);
-    let world = store.timeline().world();
+    let world = store.player().timeline().world();
     let facts = playback::Health::of(world).conditions;
     let sentences: Vec<String> = facts.iter().map(|it| it.sentence(Language::ENGLISH)).collect();
     assert_eq!(sentences[1], "Term 1 has more than one leader: S1 and S3.");
@@ -27,15 +27,15 @@ fn two_leaders_of_a_term_are_both_named_and_only_one_command_at_a_position_is_co
 fn a_playing_run_never_says_that_nobody_leads_beside_two_leaders() {
     let mut store = open(TWO_LEADERS);
     seek(&mut store, 0);
-    store.dispatch(Msg::SetSpeed(30));
+    store.dispatch(PlayerMsg::SetSpeed(30));
     let mut frames_with_two = 0;
-    while store.timeline().now() < sim::Time::ms(90) {
-        if !store.is_moving() {
-            store.dispatch(Msg::PlayOrPause);
+    while store.player().timeline().now() < sim::Time::ms(90) {
+        if !store.player().is_moving() {
+            store.dispatch(PlayerMsg::PlayOrPause);
         }
-        store.dispatch(Msg::Tick(2.0));
+        store.dispatch(PlayerMsg::Tick(2.0));
 
-        let servers = store.timeline().world().servers();
+        let servers = store.player().timeline().world().servers();
         if servers.iter().filter(|it| it.role() == sim::RoleKind::Leader).count() == 2 {
             let shown = headline(&mut store);
             assert!(![shown.sentence, shown.detail].concat().contains("No server leads"));
@@ -64,7 +64,7 @@ fn an_entry_that_starts_committed_is_not_committed_again() {
     let story = |commit: &str| {
         let logs = "servers 3; log S1 1:x=1; log S2 1:x=1; log S3 1:x=1; leader S1";
         let store = at_end(&format!("{logs}{commit}; at 0us crash S1; end 2s"));
-        let narrator = Narrator::of(store.playback(), Language::ENGLISH);
+        let narrator = Narrator::of(&store.player().playback, Language::ENGLISH);
         narrator.rows(usize::MAX).iter().map(|row| narrator.sentence(row)).collect::<String>()
     };
     assert!(story("").contains("committed x = 1"));
@@ -78,6 +78,6 @@ fn the_lost_writes_in_a_caption_lend_their_time_to_no_later_sentence() {
          at 80ms drop S1->S2 #4; at 90ms delay S1->S3 #4 90ms; at 90ms timeout S2; at 100ms crash S1; \
          at 130ms put x 1; at 150ms restart S1; at 170ms crash S2; at 170ms restart S2; end 400ms",
     );
-    let losses = Narrator::of(store.playback(), Language::ENGLISH).earlier_losses(0);
+    let losses = Narrator::of(&store.player().playback, Language::ENGLISH).earlier_losses(0);
     assert!(!losses.is_empty() && losses.iter().all(|it| !it.starts_with("At ")), "{losses:?}");
 }

@@ -3,6 +3,7 @@
 //! The test keeps its own history of each run from the servers' states, and reads the English sentences against it.
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
+use crate::support::WithRun;
 use playback::messages::ViolationSummary;
 use playback::{Destination, Playback};
 use raft::{Body, Index, Log, LogPosition, Node, NodeId, Rule, RuleSet, Term};
@@ -10,6 +11,7 @@ use scenario::{Language, corpus, explain_in, explain_violation};
 use sim::{Duration, MessageKind, RoleKind, Run, Script, Settings, Time, World};
 use sim_search::{FaultMix, Search, SearchSpec};
 use std::collections::BTreeSet;
+use view_player::PlayerMsg;
 
 /// The numbers in a sentence if it fits a template, in which `#` stands for a number.
 fn fits<const N: usize>(sentence: &str, template: &str) -> Option<[u64; N]> {
@@ -356,15 +358,16 @@ fn a_snapshot_is_drawn_with_its_own_term_even_if_the_log_has_another() {
         "raft-scenario 1\nservers 3\nrules off drops-log\nat 10ms timeout S1\nat 100ms partition S1 | S2 S3\n\
          at 110ms put x 1 to S1\nat 120ms put x 2 to S1\nat 150ms timeout S2\nat 400ms snapshot S2\nat 450ms heal\n",
     );
-    store.dispatch(view::msg::Msg::Seek(Time::ms(600)));
-    let snapshots = view::Page::of_one_run(&store)
-        .run
+    store.dispatch(PlayerMsg::Seek(Time::ms(600)));
+    let snapshots = view::Page::of(&store, false)
+        .run()
         .logs
+        .panel
         .table
         .rows
         .iter()
         .map(|it| it.snapshot)
         .collect::<Vec<_>>();
     assert_eq!(snapshots[0], Some(LogPosition { index: Index(2), term: Term(2) }));
-    assert_eq!(check(store.timeline().branch().script(), Time::ms(600)), [1, 0]);
+    assert_eq!(check(store.player().timeline().branch().script(), Time::ms(600)), [1, 0]);
 }

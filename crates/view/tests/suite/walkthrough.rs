@@ -1,51 +1,51 @@
 //! Watch what happened, and the ways back in a story.
 
-use crate::support::{open, sharing};
+use crate::support::{WithRun, open, sharing};
 use raft::NodeId;
 use sim::{LinkAction, Time};
-use view::Page;
-use view::choice::DialogKind;
 use view::msg::Msg;
-use view::store::Store;
-use view::tools::StoryMsg;
-use view::words::Language;
+use view::tools::WalkthroughMsg;
+use view::{DialogKind, Lab, Page};
+use view_player::tools::StoryMsg;
+use view_player::words::Language;
+use view_player::{Player, PlayerMsg};
 
 const LOST_WRITE: &str = "seed 7; at 400ms put balance 100; at 600ms partition S1 S2 | S3 S4 S5; \
                           at 620ms put balance 250; at 1200ms heal; at 1400ms put owner kim";
 
-fn sender(lines: &str, ms: u64) -> Store {
-    let mut store = open(&format!("raft-scenario 1\n{}\n", lines.replace("; ", "\n")));
-    store.dispatch(Msg::Seek(Time::ms(ms)));
-    store
+fn sender(lines: &str, ms: u64) -> Lab {
+    let mut lab = open(&format!("raft-scenario 1\n{}\n", lines.replace("; ", "\n")));
+    lab.dispatch(PlayerMsg::Seek(Time::ms(ms)));
+    lab
 }
 
-fn recipient(lines: &str, ms: u64) -> Store {
+fn recipient(lines: &str, ms: u64) -> Lab {
     open(&sender(lines, ms).link().expect("a link"))
 }
 
-fn page(store: &mut Store) -> Page {
-    Page::of(store, false)
+fn page(lab: &mut Lab) -> Page {
+    Page::of(lab, false)
 }
 
-fn note(store: &mut Store) -> String {
-    page(store).lesson.map(|it| (*it).clone()).expect("a step").note
+fn note(lab: &mut Lab) -> String {
+    page(lab).lesson.map(|it| (*it).clone()).expect("a step").note
 }
 
-fn digest(store: &Store) -> impl PartialEq + std::fmt::Debug + use<> {
-    (store.timeline().now(), store.timeline().world().digest())
+fn digest(player: &Player) -> impl PartialEq + std::fmt::Debug + use<> {
+    (player.timeline().now(), player.timeline().world().digest())
 }
 
 /// The texts that a reader sees who presses nothing but Watch.
-pub(crate) fn watch(store: &mut Store) -> Vec<String> {
-    store.dispatch(Msg::Story(StoryMsg::Watch(true)));
-    let mut notes = vec![note(store)];
+pub(crate) fn watch(lab: &mut Lab) -> Vec<String> {
+    lab.dispatch(Msg::Walkthrough(WalkthroughMsg::Watch(true)));
+    let mut notes = vec![note(lab)];
     for _ in 0..1_000 {
-        if !store.needs_ticks() {
+        if !lab.needs_ticks() {
             notes.dedup();
             return notes;
         }
-        store.dispatch(Msg::Tick(500.0));
-        notes.push(note(store));
+        lab.dispatch(PlayerMsg::Tick(500.0));
+        notes.push(note(lab));
     }
     panic!("it does not end: {:?}", notes.last());
 }
@@ -63,30 +63,30 @@ fn a_link_with_any_fault_plays_to_its_moment_and_stays_as_it_was() {
         "rules off entries-on-disk; disk sync 50ms; at 1s put x 1; at 1045ms crash S1 S2 S3 S4 S5; \
          at 1.1s restart S1 S2 S3 S4 S5",
     ] {
-        let mut store = recipient(lines, 2_000);
-        let before = store.visit();
-        assert!(page(&mut store).chrome.offers_walkthrough, "{lines}");
+        let mut lab = recipient(lines, 2_000);
+        let before = lab.visit();
+        assert!(page(&mut lab).chrome.offers_walkthrough, "{lines}");
 
-        let notes = watch(&mut store);
+        let notes = watch(&mut lab);
         assert!(notes.last().unwrap().contains("The outcome: "), "{notes:#?}");
-        assert_eq!(digest(store.on_screen()), digest(&store), "{lines}");
-        assert_eq!(page(&mut store).stage.is_some(), !lines.contains("servers 12"), "{lines}");
+        assert_eq!(digest(lab.on_screen()), digest(lab.player()), "{lines}");
+        assert_eq!(page(&mut lab).stage.is_some(), !lines.contains("servers 12"), "{lines}");
 
-        store.dispatch(Msg::Act(LinkAction::Heal().into()));
-        assert_eq!(store.visit(), before, "{lines}");
+        lab.dispatch(PlayerMsg::Act(LinkAction::Heal().into()));
+        assert_eq!(lab.visit(), before, "{lines}");
     }
 }
 
 #[test]
 fn it_ends_between_two_actions_of_one_time_if_the_link_does() {
     let mut sender = sender("at 500ms crash S1; at 500ms crash S2", 500);
-    sender.dispatch(Msg::StepBack);
-    let mut store = open(&sender.link().unwrap());
-    store.dispatch(Msg::ToStart);
+    sender.dispatch(PlayerMsg::StepBack);
+    let mut lab = open(&sender.link().unwrap());
+    lab.dispatch(PlayerMsg::ToStart);
 
-    let last = watch(&mut store).pop().unwrap();
+    let last = watch(&mut lab).pop().unwrap();
     assert!(last.contains("S1 crashed") && !last.contains("S2 crashed"), "{last}");
-    assert_eq!(digest(store.on_screen()), digest(&sender));
+    assert_eq!(digest(lab.on_screen()), digest(sender.player()));
 }
 
 #[test]
@@ -117,28 +117,28 @@ fn only_an_untouched_run_with_actions_and_without_notes_offers_it() {
         assert!(!page(&mut recipient(lines, 900)).chrome.offers_walkthrough, "{lines}");
     }
 
-    let mut store = recipient(LOST_WRITE, 1_600);
-    store.dispatch(Msg::SendRequest);
-    assert!(!page(&mut store).chrome.offers_walkthrough);
-    store.dispatch(Msg::Undo);
-    assert!(page(&mut store).chrome.offers_walkthrough);
+    let mut lab = recipient(LOST_WRITE, 1_600);
+    lab.dispatch(PlayerMsg::SendRequest);
+    assert!(!page(&mut lab).chrome.offers_walkthrough);
+    lab.dispatch(Msg::Undo);
+    assert!(page(&mut lab).chrome.offers_walkthrough);
 }
 
 #[test]
 fn a_reload_and_another_language_keep_the_step() {
-    let mut store = recipient(LOST_WRITE, 1_600);
-    store.dispatch(Msg::Story(StoryMsg::Watch(false)));
+    let mut lab = recipient(LOST_WRITE, 1_600);
+    lab.dispatch(Msg::Walkthrough(WalkthroughMsg::Watch(false)));
     for _ in 0..4 {
-        store.dispatch(Msg::NextNote);
+        lab.dispatch(PlayerMsg::NextNote);
     }
-    let english = note(&mut store);
+    let english = note(&mut lab);
     assert!(english.starts_with("S1 committed balance = 100"), "{english}");
 
     let mut reloaded = open("");
-    reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+    reloaded.dispatch(Msg::Reload(Box::new(lab.visit())));
     assert_eq!(note(&mut reloaded), english);
     for language in &Language::ALL[1..] {
-        reloaded.dispatch(Msg::SetLanguage(*language));
+        reloaded.dispatch(PlayerMsg::SetLanguage(*language));
         let text = note(&mut reloaded);
         assert!(text.contains("balance = 100") && !text.contains("commit"), "{text}");
     }
@@ -147,28 +147,30 @@ fn a_reload_and_another_language_keep_the_step() {
 #[test]
 fn the_sender_previews_the_same_steps_and_turns_them_into_notes() {
     let lines = format!("{LOST_WRITE}; at 1500ms put user/42 김철수");
-    let mut store = sender(&lines, 1_600);
-    let link = store.link().unwrap();
-    store.dispatch(Msg::OpenDialog(DialogKind::Share));
-    let steps = watch(&mut store);
+    let mut lab = sender(&lines, 1_600);
+    let link = lab.link().unwrap();
+    lab.dispatch(Msg::OpenDialog(DialogKind::Share));
+    let steps = watch(&mut lab);
     assert_eq!(steps, watch(&mut open(&link)));
 
-    store.dispatch(Msg::CloseLesson);
-    assert!(sharing(&store).has_walkthrough);
-    store.dispatch(Msg::Story(StoryMsg::TurnIntoNotes));
-    let shared = open(&store.link().unwrap());
+    lab.dispatch(PlayerMsg::CloseLesson);
+    assert!(sharing(&lab).has_walkthrough);
+    lab.dispatch(Msg::Walkthrough(WalkthroughMsg::TurnIntoNotes));
+    let shared = open(&lab.link().unwrap());
     let notes = shared.scenario().notes;
     assert_eq!(notes.iter().map(|it| it.text.read(Language::ENGLISH)).collect::<Vec<_>>(), steps);
-    assert_eq!(digest(&shared), digest(&open(&link)));
+    assert_eq!(digest(shared.player()), digest(open(&link).player()));
 
-    store.dispatch(Msg::Undo);
-    assert_eq!(store.link().unwrap(), link);
+    lab.dispatch(Msg::Undo);
+    assert_eq!(lab.link().unwrap(), link);
 }
 
-fn rows(store: &mut Store) -> Vec<(String, bool)> {
-    page(store)
-        .run
+fn rows(lab: &mut Lab) -> Vec<(String, bool)> {
+    page(lab)
+        .run()
+        .why
         .story
+        .clone()
         .expect("a story")
         .rows
         .iter()
@@ -178,19 +180,19 @@ fn rows(store: &mut Store) -> Vec<(String, bool)> {
 
 #[test]
 fn going_back_dims_the_later_rows_until_the_reader_actions() {
-    let mut store = recipient(LOST_WRITE, 1_600);
-    let before = rows(&mut store);
+    let mut lab = recipient(LOST_WRITE, 1_600);
+    let before = rows(&mut lab);
     let mut earlier = sender(LOST_WRITE, 600);
-    store.dispatch(Msg::Story(StoryMsg::Seek(earlier.timeline().record())));
+    lab.dispatch(PlayerMsg::Story(StoryMsg::Seek(earlier.player().timeline().record())));
 
-    let (later, past): (Vec<_>, Vec<_>) = rows(&mut store).into_iter().partition(|it| it.1);
+    let (later, past): (Vec<_>, Vec<_>) = rows(&mut lab).into_iter().partition(|it| it.1);
     assert_eq!(past, rows(&mut earlier));
     assert!(later.iter().chain(&past).map(|it| &it.0).eq(before.iter().map(|it| &it.0)));
 
-    store.dispatch(Msg::Act(LinkAction::Heal().into()));
-    assert!(rows(&mut store).iter().all(|it| !it.1));
-    store.dispatch(Msg::Undo);
-    assert_eq!(rows(&mut store), [later, past].concat());
+    lab.dispatch(PlayerMsg::Act(LinkAction::Heal().into()));
+    assert!(rows(&mut lab).iter().all(|it| !it.1));
+    lab.dispatch(Msg::Undo);
+    assert_eq!(rows(&mut lab), [later, past].concat());
 }
 
 #[test]
@@ -205,16 +207,16 @@ fn a_lost_write_heads_its_step_and_returns_in_the_outcome() {
 
 #[test]
 fn no_later_row_answers_a_question() {
-    let mut store = open("lesson/back-from-isolation;lab");
-    store.dispatch(Msg::ToEnd);
-    store.dispatch(Msg::Story(StoryMsg::Seek(20)));
-    assert!(rows(&mut store).iter().all(|it| !it.1));
+    let mut lab = open("lesson/back-from-isolation;lab");
+    lab.dispatch(PlayerMsg::ToEnd);
+    lab.dispatch(PlayerMsg::Story(StoryMsg::Seek(20)));
+    assert!(rows(&mut lab).iter().all(|it| !it.1));
 }
 
 #[test]
 fn the_timeline_of_a_link_shows_its_actions_and_its_moment() {
     for ms in [100, 1_600, 2_300, 6_000, 60_000] {
-        let timeline = page(&mut recipient(LOST_WRITE, ms)).run.timeline;
+        let timeline = page(&mut recipient(LOST_WRITE, ms)).run().timeline.clone();
         assert!(timeline.from <= Time::ms(ms.min(400)), "{ms}");
         assert!(timeline.to >= Time::ms(ms.max(1_400)), "{ms}");
     }
@@ -224,21 +226,23 @@ fn the_timeline_of_a_link_shows_its_actions_and_its_moment() {
 fn a_click_that_is_200_ms_late_catches_its_message() {
     let mut caught = 0;
     for ms in 300..450 {
-        let mut store = sender("seed 7", ms);
-        let Some(id) = store.timeline().world().messages().next().map(|it| it.id) else { continue };
-        store.dispatch(Msg::PlayOrPause);
-        store.dispatch(Msg::Tick(200.0));
-        store.dispatch(Msg::ClickLink(id.from, id.to));
-        assert_eq!(store.selected_message(), Some(id), "at {ms} ms");
+        let mut lab = sender("seed 7", ms);
+        let Some(id) = lab.player().timeline().world().messages().next().map(|it| it.id) else {
+            continue;
+        };
+        lab.dispatch(PlayerMsg::PlayOrPause);
+        lab.dispatch(PlayerMsg::Tick(200.0));
+        lab.dispatch(PlayerMsg::ClickLink(id.from, id.to));
+        assert_eq!(lab.player().selected_message(), Some(id), "at {ms} ms");
         caught += 1;
     }
     assert!(caught > 30);
 
-    let mut store = sender("seed 7", 400);
-    store.dispatch(Msg::PlayOrPause);
-    store.dispatch(Msg::ClickLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
-    assert_eq!(page(&mut store).run.card.view.unwrap().title, "S3 – S4");
-    assert_eq!(store.timeline().now(), Time::ms(400));
+    let mut lab = sender("seed 7", 400);
+    lab.dispatch(PlayerMsg::PlayOrPause);
+    lab.dispatch(PlayerMsg::ClickLink(NodeId::new(3).unwrap(), NodeId::new(4).unwrap()));
+    assert_eq!(page(&mut lab).run().card.view.clone().unwrap().title, "S3 – S4");
+    assert_eq!(lab.player().timeline().now(), Time::ms(400));
 }
 
 #[test]

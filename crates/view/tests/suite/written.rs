@@ -3,16 +3,15 @@
 use crate::support::{act, open_any, seek, server};
 use sim::{ServerAction, Time};
 use std::rc::Rc;
-use view::Page;
-use view::choice::{DialogKind, Tool};
 use view::msg::Msg;
-use view::store::Store;
-use view::tools::{Content, Dialog};
-use view::tools::{ScenarioMsg, SettingsMsg, TableMsg};
+use view::tools::{Content, Dialog, ScenarioMsg, SettingsMsg, TableMsg};
+use view::{DialogKind, Lab, Page};
+use view_player::PlayerMsg;
+use view_player::choice::Tool;
 
 /// The text in the editor.
-fn text(store: &Store) -> String {
-    let drawer = Page::of_one_run(store).drawer.expect("a drawer");
+fn text(lab: &Lab) -> String {
+    let drawer = Page::of(lab, false).drawer.expect("a drawer");
     let Content::Scenario(view) = drawer.content.as_ref().clone() else { panic!("another tool") };
     view.text
 }
@@ -20,51 +19,49 @@ fn text(store: &Store) -> String {
 #[test]
 fn comments_survive_an_action_undo_a_reload_and_share() {
     let own = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\nat 900ms crash S1 # the leader\n";
-    let mut store = open_any("");
-    store.dispatch(Msg::OpenTool(Tool::Scenario));
-    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(own.to_owned())));
-    store.dispatch(Msg::Scenario(ScenarioMsg::Run));
-    assert_eq!(text(&store), own);
-    store.dispatch(Msg::Seek(Time::ms(3_000)));
-    assert_eq!(text(&store), own, "also beyond its end");
-    let server = store.timeline().world().servers()[1].node().id();
-    store.dispatch(Msg::Act(ServerAction::Crash(server).into()));
+    let mut lab = open_any("");
+    lab.dispatch(Msg::OpenTool(Tool::Scenario));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(own.to_owned())));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Run));
+    assert_eq!(text(&lab), own);
+    lab.dispatch(PlayerMsg::Seek(Time::ms(3_000)));
+    assert_eq!(text(&lab), own, "also beyond its end");
+    let server = lab.player().timeline().world().servers()[1].node().id();
+    lab.dispatch(PlayerMsg::Act(ServerAction::Crash(server).into()));
     let changed = "raft-scenario 1\n# Why three?\nservers 3\nseed 7\n\nat 900ms crash S1  # the leader\nat 3s crash S2\n";
-    assert_eq!(text(&store), changed);
+    assert_eq!(text(&lab), changed);
 
     let mut reloaded = open_any("");
-    reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
+    reloaded.dispatch(Msg::Reload(Box::new(lab.visit())));
     assert_eq!(text(&reloaded), changed);
     reloaded.dispatch(Msg::Undo);
     assert_eq!(text(&reloaded), own);
 
     reloaded.dispatch(Msg::OpenDialog(DialogKind::Share));
     assert!(
-        matches!(Page::of_one_run(&reloaded).dialog.map(Rc::unwrap_or_clone), Some(Dialog::Share(view)) if view.text == own)
+        matches!(Page::of(&reloaded, false).dialog.map(Rc::unwrap_or_clone), Some(Dialog::Share(view)) if view.text == own)
     );
 }
 
 #[test]
 fn a_comment_keeps_the_other_branches_and_a_change_says_that_it_leaves_them() {
-    let mut store = open_any("servers=3&at=1s;text");
-    act(&mut store, ServerAction::Crash(server(1)));
-    seek(&mut store, 500);
-    act(&mut store, ServerAction::Crash(server(2)));
+    let mut lab = open_any("servers=3&at=1s;text");
+    act(&mut lab, ServerAction::Crash(server(1)));
+    seek(&mut lab, 500);
+    act(&mut lab, ServerAction::Crash(server(2)));
 
-    let commented = text(&store) + "# mine\n";
-    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(commented.clone())));
+    let commented = text(&lab) + "# mine\n";
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(commented.clone())));
     for follow in [Msg::Scenario(ScenarioMsg::SeekToLine(6)), Msg::Scenario(ScenarioMsg::Run)] {
-        store.dispatch(follow);
-        assert_eq!((store.timeline().branches().len(), text(&store)), (2, commented.clone()));
+        lab.dispatch(follow);
+        assert_eq!((lab.player().timeline().branches().len(), text(&lab)), (2, commented.clone()));
     }
 
-    store.dispatch(Msg::Scenario(ScenarioMsg::Edit(commented + "at 2s crash S3\n")));
-    store.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(7)));
-    assert!(
-        Page::of_one_run(&store).chrome.notice.is_some_and(|notice| notice.text.contains("Undo"))
-    );
-    store.dispatch(Msg::Undo);
-    assert_eq!(store.timeline().branches().len(), 2);
+    lab.dispatch(Msg::Scenario(ScenarioMsg::Edit(commented + "at 2s crash S3\n")));
+    lab.dispatch(Msg::Scenario(ScenarioMsg::SeekToLine(7)));
+    assert!(Page::of(&lab, false).chrome.notice.is_some_and(|notice| notice.text.contains("Undo")));
+    lab.dispatch(Msg::Undo);
+    assert_eq!(lab.player().timeline().branches().len(), 2);
 }
 
 #[test]
@@ -73,29 +70,26 @@ fn a_value_that_cannot_be_used_gets_a_message() {
         vec![Msg::Settings(SettingsMsg::TypeSeed("abc".into())), Msg::Settings(SettingsMsg::Start)],
         vec![Msg::Settings(SettingsMsg::SetFaultInterval("abc".into()))],
     ] {
-        let mut store = open_any("servers=3&at=1s");
+        let mut lab = open_any("servers=3&at=1s");
         for msg in messages {
-            store.dispatch(msg);
+            lab.dispatch(msg);
         }
         assert!(
-            Page::of_one_run(&store)
-                .chrome
-                .notice
-                .is_some_and(|notice| notice.text.contains("“abc”"))
+            Page::of(&lab, false).chrome.notice.is_some_and(|notice| notice.text.contains("“abc”"))
         );
-        assert_eq!(store.timeline().now(), Time::ms(1_000));
+        assert_eq!(lab.player().timeline().now(), Time::ms(1_000));
     }
 }
 
 #[test]
 fn digits_in_the_log_editor_are_a_term_or_a_log_or_get_a_message() {
     let typed = |keys: &str| {
-        let mut store = open_any("servers=3&at=0s;edit");
+        let mut lab = open_any("servers=3&at=0s;edit");
         for key in keys.chars() {
-            store.dispatch(Msg::Table(TableMsg::Key(key.to_string())));
+            lab.dispatch(Msg::Table(TableMsg::Key(key.to_string())));
         }
-        let log = store.scenario().script.settings.start.log(server(1)).to_vec();
-        (log, Page::of_one_run(&store).chrome.notice.map(|notice| notice.text))
+        let log = lab.scenario().script.settings.start.log(server(1)).to_vec();
+        (log, Page::of(&lab, false).chrome.notice.map(|notice| notice.text))
     };
     assert_eq!(typed("1114455666 7"), (vec![1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7], None));
     assert_eq!(typed("12 250"), (vec![12, 250], None));
@@ -119,11 +113,11 @@ fn the_end_of_a_scenario_is_where_it_says() {
         ("at 900ms crash S1\n", 1_900),
     ] {
         let fragment = format!("scenario/raft-scenario 1\nservers 3\nseed 7\n{text}");
-        let mut store = open_any(&fragment);
-        store.dispatch(Msg::ToEnd);
-        while store.is_seeking() {
-            store.dispatch(Msg::Tick(0.0));
+        let mut lab = open_any(&fragment);
+        lab.dispatch(PlayerMsg::ToEnd);
+        while lab.player().is_seeking() {
+            lab.dispatch(PlayerMsg::Tick(0.0));
         }
-        assert_eq!(store.timeline().now(), Time::ms(ms), "{text}");
+        assert_eq!(lab.player().timeline().now(), Time::ms(ms), "{text}");
     }
 }

@@ -6,9 +6,9 @@ use raft::NodeId;
 use scenario::text;
 use sim::quorum::{VoterCount, VoterGroup};
 use std::rc::Rc;
-use view::panel::{ClusterPanel, Joint};
-use view::tools::{CardView, Subject};
-use view::words::Language;
+use view_player::panel::{ClusterPanel, Joint};
+use view_player::tools::{CardView, Subject};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The area below the ring. It keeps its room even without a selection, so that the ring does not

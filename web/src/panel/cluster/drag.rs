@@ -6,9 +6,9 @@ use raft::NodeId;
 use scenario::text;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::geometry::{Point, Ring, text_width, translate};
-use view::msg::Msg;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::geometry::{Point, Ring, text_width, translate};
+use view_player::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
@@ -123,7 +123,7 @@ pub(super) fn end(ring: Rc<Ring>, dispatch: &Dispatch) -> Callback<PointerEvent>
             return;
         }
         if let Some((_, onto)) = drop_target(&drag, &event, &ring) {
-            dispatch.emit(Msg::Drag(drag.id, onto));
+            dispatch.emit(PlayerMsg::Drag(drag.id, onto));
         }
     })
 }

@@ -4,10 +4,10 @@ use crate::panel::glossary::{DefinitionKeys, named};
 use crate::panel::shape;
 use scenario::{rows, text};
 use sim::MessageKind;
-use view::drawing::icons;
-use view::panel::{ClusterPanel, FaultMark};
-use view::shapes::shape_id;
-use view::words::Language;
+use view_player::drawing::icons;
+use view_player::geometry::shapes::shape_id;
+use view_player::panel::{ClusterPanel, FaultMark};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The whole legend, behind a button.

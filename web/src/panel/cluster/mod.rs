@@ -11,6 +11,7 @@ use crate::panel::button::{button, on_click};
 use crate::tools::tool::Tools;
 pub(crate) use message::Drawn;
 pub(crate) use server::name_of;
+use view_player::Shared;
 
 use super::drawing::{Drawing, drawn};
 use super::logs::write;
@@ -22,14 +23,13 @@ use scenario::{rows, text};
 use server::Server;
 use sim::{LinkAction, RoleKind, ServerAction};
 use std::rc::Rc;
-use view::NextWrite;
-use view::choice::{ComposeKind, MenuTarget};
-use view::drawing::ClusterDrawing;
-use view::geometry::{Rect, Ring, Round, SiteBox, Size, path};
-use view::msg::Msg;
-use view::panel::ClusterPanel;
-use view::tools::CardView;
-use view::words::Language;
+use view_player::choice::{ComposeKind, MenuTarget};
+use view_player::drawing::ClusterDrawing;
+use view_player::geometry::{Rect, Ring, Round, SiteBox, Size, path};
+use view_player::panel::ClusterPanel;
+use view_player::tools::CardView;
+use view_player::words::Language;
+use view_player::{NextWrite, PlayerMsg};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -45,8 +45,8 @@ pub(crate) const MESSAGES: &str = "messages";
 /// The panel with the ring.
 #[derive(PartialEq)]
 pub(crate) struct Cluster {
-    pub(crate) panel: Rc<ClusterPanel>,
-    pub(crate) pair: Option<Rc<view::panel::RunNames>>,
+    pub(crate) panel: Shared<ClusterPanel>,
+    pub(crate) pair: Option<Rc<view_player::panel::RunNames>>,
     /// The card below the ring.
     pub(crate) card: Option<Rc<CardView>>,
     pub(crate) tools: Tools,
@@ -140,8 +140,8 @@ impl Drawing for Cluster {
                         <g
                             data-name={MESSAGES}
                             onpointerdown={select_by_pointer(dispatch)}
-                            onpointermove={dispatch.reform(|event: PointerEvent| Msg::HoverMessage(event.pointer_type() != "touch"))}
-                            onpointerout={dispatch.reform(|_| Msg::HoverMessage(false))}
+                            onpointermove={dispatch.reform(|event: PointerEvent| PlayerMsg::HoverMessage(event.pointer_type() != "touch"))}
+                            onpointerout={dispatch.reform(|_| PlayerMsg::HoverMessage(false))}
                             onkeydown={select_by_key(dispatch)}
                         />
                         <text data-name={drag::HINT} class="drop-hint" text-anchor="middle" />
@@ -172,7 +172,7 @@ fn head(
     let leaders = cluster.servers.iter().filter(|server| server.role == RoleKind::Leader);
     let crash = leaders
         .max_by_key(|server| server.term)
-        .map(|server| on_click(dispatch, Msg::Act(ServerAction::Crash(server.id).into())));
+        .map(|server| on_click(dispatch, PlayerMsg::Act(ServerAction::Crash(server.id).into())));
 
     html! {
         <div key={if cluster.can_heal { "cut" } else { "whole" }} class="composer">
@@ -191,19 +191,19 @@ fn head(
                 <button
                     class="primary heal"
                     aria-label={text!(language, "heal")}
-                    onclick={on_click(dispatch, Msg::Act(LinkAction::Heal().into()))}
+                    onclick={on_click(dispatch, PlayerMsg::Act(LinkAction::Heal().into()))}
                 >
                     { language.part(rows!("action"), "heal", 0) }
                 </button>
             } else if cluster.servers.len() > 1 {
-                { button("partition", language.part(rows!("action"), "partition", 0), Msg::Compose(ComposeKind::Partition), dispatch) }
+                { button("partition", language.part(rows!("action"), "partition", 0), PlayerMsg::Compose(ComposeKind::Partition), dispatch) }
             }
             <button
                 data-name={MENU_BUTTON}
                 class="icon cluster-menu"
                 aria-label={text!(language, "cluster-menu")}
                 title={text!(language, "cluster-menu")}
-                onclick={on_click(dispatch, Msg::ToggleClusterMenu)}
+                onclick={on_click(dispatch, PlayerMsg::ToggleClusterMenu)}
             >
                 { "⋯" }
             </button>
@@ -212,7 +212,11 @@ fn head(
 }
 
 /// The selection that is being composed, and the possible actions. Impossible ones give their reason.
-fn compose(picker: &view::panel::GroupPicker, language: Language, dispatch: &Dispatch) -> Html {
+fn compose(
+    picker: &view_player::panel::GroupPicker,
+    language: Language,
+    dispatch: &Dispatch,
+) -> Html {
     let name = match picker.kind {
         ComposeKind::Partition => language.part(rows!("action"), "partition", 0),
         ComposeKind::Members => language.part(rows!("action"), "members", 0),
@@ -223,12 +227,12 @@ fn compose(picker: &view::panel::GroupPicker, language: Language, dispatch: &Dis
         <div key="composing" data-name={GROUP_PICKER} class="composer" tabindex="-1" role="group" aria-label={name}>
             <span role="status">{ picker.hint }</span>
             { for picker.actions.iter().map(|item| composed_action(item, dispatch)) }
-            { button("small", text!(language, "cancel"), Msg::CancelComposing, dispatch) }
+            { button("small", text!(language, "cancel"), PlayerMsg::CancelComposing, dispatch) }
         </div>
     }
 }
 
-fn composed_action(item: &view::panel::Item, dispatch: &Dispatch) -> Html {
+fn composed_action(item: &view_player::panel::Item, dispatch: &Dispatch) -> Html {
     let class = classes!("small", item.is_harmful.then_some("danger"));
     html! {
         <button
@@ -268,7 +272,7 @@ impl Drawing for LinkTargets {
         bands.extend(self.ring.boxes().iter().map(|frame| self.site(frame)));
 
         let dispatch = &self.dispatch;
-        let point = on_link(dispatch, Msg::HoverLink);
+        let point = on_link(dispatch, PlayerMsg::HoverLink);
         let onpointermove = Callback::from(move |event: PointerEvent| {
             if event.pointer_type() != "touch" && event.buttons() == 0 {
                 point.emit(event.into());
@@ -278,10 +282,10 @@ impl Drawing for LinkTargets {
         html! {
             <g
                 class="ways"
-                onclick={on_link(dispatch, Msg::ClickLink)}
-                oncontextmenu={on_link(dispatch, |one, other| Msg::OpenMenu(MenuTarget::Link(one, other)))}
+                onclick={on_link(dispatch, PlayerMsg::ClickLink)}
+                oncontextmenu={on_link(dispatch, |one, other| PlayerMsg::OpenMenu(MenuTarget::Link(one, other)))}
                 {onpointermove}
-                onpointerout={dispatch.reform(|_| Msg::HoverMessage(false))}
+                onpointerout={dispatch.reform(|_| PlayerMsg::HoverMessage(false))}
             >
                 { for bands }
             </g>
@@ -297,7 +301,7 @@ impl LinkTargets {
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             if super::is_activation_key(&event) {
                 event.prevent_default();
-                dispatch.emit(Msg::SelectSite(position));
+                dispatch.emit(PlayerMsg::SelectSite(position));
             }
         });
 
@@ -309,7 +313,7 @@ impl LinkTargets {
                 role="button"
                 tabindex="0"
                 aria-label={text!(self.language, "story-site", site = site)}
-                onclick={on_click(&self.dispatch, Msg::SelectSite(position))}
+                onclick={on_click(&self.dispatch, PlayerMsg::SelectSite(position))}
                 {onkeydown}
             />
         }
@@ -317,7 +321,7 @@ impl LinkTargets {
 }
 
 /// Sends a message about the link under the pointer.
-fn on_link(dispatch: &Dispatch, msg: fn(NodeId, NodeId) -> Msg) -> Callback<MouseEvent> {
+fn on_link(dispatch: &Dispatch, msg: fn(NodeId, NodeId) -> PlayerMsg) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         if let Some((one, other)) = link_at(&event) {
@@ -339,7 +343,7 @@ fn select_by_pointer(dispatch: &Dispatch) -> Callback<PointerEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: PointerEvent| {
         if let Some(id) = nearest(&event) {
-            dispatch.emit(Msg::SelectMessage(id));
+            dispatch.emit(PlayerMsg::SelectMessage(id));
         }
     })
 }
@@ -352,7 +356,7 @@ fn select_by_key(dispatch: &Dispatch) -> Callback<KeyboardEvent> {
             && super::is_activation_key(&event)
         {
             event.prevent_default();
-            dispatch.emit(Msg::SelectMessage(id));
+            dispatch.emit(PlayerMsg::SelectMessage(id));
         }
     })
 }

@@ -5,11 +5,11 @@ use crate::panel::button::on_key_press;
 use crate::panel::drawing::Drawing;
 use crate::panel::{role_class, shape, term_class};
 use raft::NodeId;
-use view::choice::{ComposeKind, MenuTarget};
-use view::drawing::ServerDrawing;
-use view::geometry::{Round, translate};
-use view::msg::Msg;
-use view::panel::ServerView;
+use view_player::PlayerMsg;
+use view_player::choice::{ComposeKind, MenuTarget};
+use view_player::drawing::ServerDrawing;
+use view_player::geometry::{Round, translate};
+use view_player::panel::ServerView;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -39,14 +39,14 @@ impl Drawing for Server {
         let &ServerDrawing { id, position, ref description, composed, ref shape } = drawing;
 
         // A first click or key opens the card. A second one, or a right click, opens its other actions.
-        let menu = Msg::OpenMenu(MenuTarget::Server(id));
+        let menu = PlayerMsg::OpenMenu(MenuTarget::Server(id));
         let msg = if composed.is_some() {
-            Msg::MoveToNextGroup(id)
+            PlayerMsg::MoveToNextGroup(id)
         } else {
-            server.answer_index.map_or(menu.clone(), Msg::Answer)
+            server.answer_index.map_or(menu.clone(), PlayerMsg::Answer)
         };
         let click_msg =
-            if msg == menu && !server.is_selected { Msg::Select(id) } else { msg.clone() };
+            if msg == menu && !server.is_selected { PlayerMsg::Select(id) } else { msg.clone() };
         let onkeydown = on_key_press(dispatch, click_msg.clone());
         let oncontextmenu = dispatch.reform(move |event: MouseEvent| {
             event.prevent_default();
@@ -78,13 +78,18 @@ impl Drawing for Server {
 }
 
 /// The handler of a click. With Shift or Ctrl it starts a selection of several servers.
-fn click(id: NodeId, msg: Msg, is_composing: bool, dispatch: &Dispatch) -> Callback<MouseEvent> {
+fn click(
+    id: NodeId,
+    msg: PlayerMsg,
+    is_composing: bool,
+    dispatch: &Dispatch,
+) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: MouseEvent| {
         let adds = event.shift_key() || event.ctrl_key() || event.meta_key();
         if adds && !is_composing {
-            dispatch.emit(Msg::Select(id));
-            dispatch.emit(Msg::Compose(ComposeKind::Servers));
+            dispatch.emit(PlayerMsg::Select(id));
+            dispatch.emit(PlayerMsg::Compose(ComposeKind::Servers));
         } else {
             dispatch.emit(msg.clone());
         }

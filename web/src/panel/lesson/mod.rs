@@ -10,12 +10,12 @@ use crate::panel::button::{button, on_click, sign_button};
 use question::{goal, question};
 use scenario::text;
 use std::rc::Rc;
-use view::msg::Msg;
-use view::panel::{LessonPanel, PinsPanel};
-use view::sources::further_reading;
-use view::stage::Screen;
-use view::tools::{SearchMsg, TableMsg, figure_8_title};
-use view::words::Language;
+use view::tools::figure_8_title;
+use view_player::panel::{LessonPanel, PinsPanel};
+use view_player::sources::further_reading;
+use view_player::stage::Screen;
+use view_player::words::Language;
+use view_player::{LabRequest, PlayerMsg};
 use yew::prelude::*;
 
 /// The name of the text.
@@ -48,7 +48,7 @@ impl Drawing for Lesson {
         let sign = if screen == Screen::Lab { "⤡" } else { "⤢" };
         let screen_class =
             if screen == Screen::Present { "plain icon small present" } else { "plain icon small" };
-        let edit_logs = Msg::Table(TableMsg::OpenInitial);
+        let edit_logs = PlayerMsg::Lab(LabRequest::EditInitialLogs);
 
         html! {
             <section class="panel lesson" aria-label={text!(language, "panel.lesson")}>
@@ -61,14 +61,14 @@ impl Drawing for Lesson {
                     <span class="turn">
                         <button
                             disabled={lesson.note_number <= 1 && !lesson.has_diverged}
-                            onclick={on_click(dispatch, Msg::PreviousNote)}
+                            onclick={on_click(dispatch, PlayerMsg::PreviousNote)}
                         >
                             { text!(language, "back") }
                         </button>
                         { next_link(lesson, lesson.is_presented, *language, dispatch) }
                     </span>
-                    { sign_button(screen_class, screen_label, sign, Msg::SetScreen(screen), dispatch) }
-                    { sign_button("plain icon small", text!(language, "leave-lesson"), "×", Msg::CloseLesson, dispatch) }
+                    { sign_button(screen_class, screen_label, sign, PlayerMsg::Lab(LabRequest::SetScreen(screen)), dispatch) }
+                    { sign_button("plain icon small", text!(language, "leave-lesson"), "×", PlayerMsg::CloseLesson, dispatch) }
                 </div>
                 { steps(lesson) }
                 <div
@@ -152,10 +152,14 @@ pub(crate) fn next_link(
 ) -> Html {
     let (key, text, msg) = match lesson.next_lesson {
         _ if !lesson.is_last || lesson.has_diverged => {
-            ("next", text!(language, "next"), Msg::NextNote)
+            ("next", text!(language, "next"), PlayerMsg::NextNote)
         }
-        Some(name) => ("next-lesson", text!(language, "next-lesson"), Msg::OpenLesson(name)),
-        None => ("play-on", text!(language, "play-on"), Msg::CloseLesson),
+        Some(name) => (
+            "next-lesson",
+            text!(language, "next-lesson"),
+            PlayerMsg::Lab(LabRequest::OpenLesson(name)),
+        ),
+        None => ("play-on", text!(language, "play-on"), PlayerMsg::CloseLesson),
     };
 
     // While something is to be answered or done, going on is not the first thing to do.
@@ -165,7 +169,7 @@ pub(crate) fn next_link(
 
     let dispatch = dispatch.clone();
     let onclick = move |_: MouseEvent| match (&msg, crate::ports::reachable_course(language)) {
-        (Msg::OpenLesson(name), Some(folder)) if !is_presented => {
+        (PlayerMsg::Lab(LabRequest::OpenLesson(name)), Some(folder)) if !is_presented => {
             drop(crate::ports::window().location().set_href(&format!("{folder}{name}.html")));
         }
         _ => dispatch.emit(msg.clone()),
@@ -176,7 +180,7 @@ pub(crate) fn next_link(
 /// The buttons with which the lesson on Figure 8 ends.
 pub(crate) fn figure_8(language: Language, dispatch: &Dispatch) -> Html {
     let buttons = [(false, "c"), (true, "e")].into_iter().map(|(is_later, part)| {
-        let onclick = on_click(dispatch, Msg::Search(SearchMsg::Figure8(is_later)));
+        let onclick = on_click(dispatch, PlayerMsg::Lab(LabRequest::SearchFigure8(is_later)));
         html! {
             <button class="small" title={figure_8_title(is_later, language)} {onclick}>
                 { text!(language, "search-ask-figure", part = part) }

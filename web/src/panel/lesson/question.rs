@@ -3,9 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::text;
-use view::msg::Msg;
-use view::panel::{AnswerView, ConditionView, GoalView, QuestionView};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::panel::{AnswerView, ConditionView, GoalView, QuestionView};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The longest answer that shares its row with others, in letters.
@@ -27,7 +27,7 @@ pub(crate) fn question(question: &QuestionView, language: Language, dispatch: &D
                 {key}
                 {class}
                 disabled={!question.is_open}
-                onclick={on_click(dispatch, Msg::Answer(position))}
+                onclick={on_click(dispatch, PlayerMsg::Answer(position))}
             >
                 { sign }
                 <b>{ &answer.label }</b>
@@ -91,7 +91,7 @@ pub(crate) fn goal(goal: &GoalView, language: Language, dispatch: &Dispatch) -> 
                 >
                     { faults }
                 </span>
-                { button("small", text!(language, "start-again"), Msg::StartAgain, dispatch) }
+                { button("small", text!(language, "start-again"), PlayerMsg::StartAgain, dispatch) }
             </div>
             if let Some(reason) = goal.explanation.as_ref().filter(|reason| !reason.is_empty()) {
                 <p key={reason.clone()}>{ reason }</p>

@@ -13,11 +13,11 @@ use raft::NodeId;
 use scenario::text;
 use std::rc::Rc;
 use table::Selection;
-use view::drawing::{LanesDrawing, LogsDrawing, RowSize};
-use view::msg::Msg;
-use view::panel::{LogTable, LogsPanel, PinsPanel};
-use view::tools::{StoryMsg, TableMsg};
-use view::words::Language;
+use view_player::drawing::{LogsDrawing, RowSize};
+use view_player::panel::{LogTable, LogsPanel, PinsPanel};
+use view_player::tools::StoryMsg;
+use view_player::words::Language;
+use view_player::{LabRequest, LogsView, PlayerMsg, Shared};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -31,10 +31,9 @@ const PIN_CARD_HEIGHT: f64 = 32.0;
 /// The panel with the table.
 #[derive(PartialEq)]
 pub(crate) struct Logs {
-    pub(crate) panel: Rc<LogsPanel>,
-    pub(crate) lanes: Rc<LanesDrawing>,
+    pub(crate) view: Shared<LogsView>,
     pub(crate) pinned: Option<Rc<PinsPanel>>,
-    pub(crate) pair: Option<Rc<view::panel::RunNames>>,
+    pub(crate) pair: Option<Rc<view_player::panel::RunNames>>,
     /// The height that the table has; none if it takes its height from its rows.
     pub(crate) height: Option<f64>,
     /// True if Write is in this panel.
@@ -42,15 +41,15 @@ pub(crate) struct Logs {
     /// True if the run is an imported log, which says nothing about disks and peers.
     pub(crate) is_log: bool,
     pub(crate) language: Language,
-    pub(crate) back_to_code: Callback<MouseEvent>,
+    pub(crate) back_to_code: Option<Callback<MouseEvent>>,
     pub(crate) dispatch: Dispatch,
 }
 
 impl Drawing for Logs {
     fn draw(&self) -> Html {
-        let Self { panel, lanes, pinned, pair, is_log, language, back_to_code, dispatch, .. } =
-            self;
-        let LogsPanel { table, badges, exception, controls, .. } = &**panel;
+        let Self { view, pinned, pair, is_log, language, back_to_code, dispatch, .. } = self;
+        let LogsView { panel, lanes } = &**view;
+        let LogsPanel { table, badges, exception, controls, .. } = panel;
         let variables = pinned.as_ref().map_or(&[][..], |pinned| &pinned.variables);
         let drawing = LogsDrawing { panel, pinned: variables, lanes, language: *language };
         let is_crowded = table.widths.is_narrow || table.is_opened;
@@ -78,7 +77,7 @@ impl Drawing for Logs {
                     }
                     <span class="spring" />
                     if table.is_opened {
-                        { button("newest", text!(language, "newest"), Msg::CloseStack, dispatch) }
+                        { button("newest", text!(language, "newest"), PlayerMsg::CloseStack, dispatch) }
                     }
                     if let (Some(next), true) = (&controls.next_write, self.has_write) {
                         { write::stale_leader(next, *language, dispatch) }
@@ -113,11 +112,12 @@ impl Drawing for Logs {
 impl Logs {
     /// The menu with Edit logs and the values that can be pinned.
     fn menu(&self) -> Html {
-        let Self { panel, pinned, language, dispatch, .. } = self;
+        let Self { view, pinned, language, dispatch, .. } = self;
+        let panel = &view.panel;
         let items = html! {
             <>
                 if panel.controls.can_select {
-                    { command(text!(language, "table-edit"), Msg::Table(TableMsg::Open), dispatch) }
+                    { command(text!(language, "table-edit"), PlayerMsg::Lab(LabRequest::EditLogs), dispatch) }
                 }
                 { pins::choices(pinned.as_ref().map_or(&[], |it| &it.pins), *language, dispatch) }
             </>
@@ -137,18 +137,20 @@ pub(crate) fn on_table_click(
     let columns = table.columns.clone();
     Callback::from(move |event: MouseEvent| {
         if let Some(stack) = data_number(&event, "data-stack").and_then(|slot| columns.get(slot)) {
-            return dispatch.emit(Msg::OpenStack(*stack));
+            return dispatch.emit(PlayerMsg::OpenStack(*stack));
         }
         if let Some(position) = data_number(&event, "data-overwrite") {
-            return dispatch.emit(Msg::Story(StoryMsg::Reveal(position)));
+            return dispatch.emit(PlayerMsg::Story(StoryMsg::Reveal(position)));
         }
 
         let Some(number) = data_number(&event, "data-server") else { return };
         let Some(id) = NodeId::new(number as u8) else { return };
         match data_number(&event, "data-index") {
-            Some(index) if can_ask => dispatch.emit(Msg::Table(TableMsg::Select(id, index))),
+            Some(index) if can_ask => {
+                dispatch.emit(PlayerMsg::Lab(LabRequest::AskAboutEntry(id, index)))
+            }
             Some(_) => {}
-            None => dispatch.emit(Msg::Select(id)),
+            None => dispatch.emit(PlayerMsg::Select(id)),
         }
     })
 }

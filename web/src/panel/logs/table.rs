@@ -6,13 +6,13 @@ use crate::panel::glossary::{DefinitionKeys, named};
 use crate::panel::{pins, role_class, shape, term_class};
 use raft::NodeId;
 use scenario::text;
-use view::drawing::{
+use view_player::PlayerMsg;
+use view_player::drawing::{
     COMMAND_PADDING, CellDrawing, CellMark, Font, GAP, LANE_HEIGHT, LaneDrawing, LogColumn,
     LogsDrawing, Mark, Pointer, RowDrawing, RowSize, SideColumn, SideValue,
 };
-use view::geometry::Round;
-use view::msg::Msg;
-use view::words::Language;
+use view_player::geometry::Round;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The part of the table that the user has selected.
@@ -131,8 +131,8 @@ fn index_heading(drawing: &LogsDrawing, column: LogColumn, dispatch: &Dispatch) 
                 tabindex="0"
                 aria-label={label.clone()}
                 title={label}
-                onclick={on_click(dispatch, Msg::OpenStack(column))}
-                onkeydown={on_key_press(dispatch, Msg::OpenStack(column))}
+                onclick={on_click(dispatch, PlayerMsg::OpenStack(column))}
+                onkeydown={on_key_press(dispatch, PlayerMsg::OpenStack(column))}
             >
                 { text }
             </span>

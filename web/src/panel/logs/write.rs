@@ -4,9 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::NodeId;
 use scenario::text;
-use view::NextWrite;
-use view::msg::Msg;
-use view::words::Language;
+use view_player::words::Language;
+use view_player::{NextWrite, PlayerMsg};
 use yew::prelude::*;
 
 /// The button for the newest leader. Without a leader, it says why it is disabled.
@@ -22,7 +21,7 @@ pub(crate) fn newest_leader(next: &NextWrite, language: Language, dispatch: &Dis
             class="write"
             disabled={next.leader.is_none()}
             title={reason}
-            onclick={on_click(dispatch, Msg::Write(None))}
+            onclick={on_click(dispatch, PlayerMsg::Write(None))}
         >
             <span key={label.clone()}>{ label }</span>
         </button>
@@ -53,7 +52,7 @@ pub(crate) fn selected_leader(
 fn to_server(server: NodeId, class: &'static str, language: Language, dispatch: &Dispatch) -> Html {
     let label = text!(language, "logs-write-short", server = server);
     html! {
-        <button {class} onclick={on_click(dispatch, Msg::Write(Some(server)))}>
+        <button {class} onclick={on_click(dispatch, PlayerMsg::Write(Some(server)))}>
             <span key={label.clone()}>{ label }</span>
         </button>
     }

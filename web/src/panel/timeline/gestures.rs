@@ -4,8 +4,8 @@ use crate::dispatch::Dispatch;
 use crate::ports::{self, Listener};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
-use view::geometry::Scale;
-use view::msg::Msg;
+use view_player::PlayerMsg;
+use view_player::geometry::Scale;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, WheelEvent};
@@ -38,24 +38,24 @@ pub(super) struct Pointers {
 
 impl Pointers {
     /// The message for a pointer's move to `x`: one pointer seeks, or pans on the axis; two pinch.
-    fn on_move(&mut self, pointer: i32, x: f64, scale: Scale) -> Option<Msg> {
+    fn on_move(&mut self, pointer: i32, x: f64, scale: Scale) -> Option<PlayerMsg> {
         let position = self.down.iter().position(|(id, _)| *id == pointer)?;
         let before = core::mem::replace(&mut self.down[position].1, x);
         self.overshoot = 0.0;
         match self.down[..] {
-            [_] if self.pans => Some(Msg::Pan((before - x) / scale.width.max(1.0))),
+            [_] if self.pans => Some(PlayerMsg::Pan((before - x) / scale.width.max(1.0))),
             [_] => {
                 // A click beside the tracks only goes to their edge.
                 if (x - before).abs() > 0.0 || self.is_scrolling {
                     self.overshoot = x - x.clamp(scale.left, scale.right());
                 }
-                Some(Msg::Seek(scale.time(x)))
+                Some(PlayerMsg::Seek(scale.time(x)))
             }
             [(_, one), (_, other)] => {
                 let anchor = if position == 0 { other } else { one };
                 let old_distance = (before - anchor).abs().max(8.0);
                 let new_distance = (x - anchor).abs().max(8.0);
-                Some(Msg::ZoomAt(old_distance / new_distance, scale.time(anchor)))
+                Some(PlayerMsg::ZoomAt(old_distance / new_distance, scale.time(anchor)))
             }
             _ => None,
         }
@@ -123,7 +123,7 @@ fn scroll_in_next_frame(shared: Weak<RefCell<Pointers>>, dispatch: Dispatch) {
         }
 
         let speed = (overshoot / MAX_OVERSHOOT).clamp(-1.0, 1.0);
-        dispatch.emit(Msg::SeekPastEdge(MAX_SCROLL * speed));
+        dispatch.emit(PlayerMsg::SeekPastEdge(MAX_SCROLL * speed));
         scroll_in_next_frame(shared, dispatch);
     });
     drop(ports::window().request_animation_frame(on_frame.unchecked_ref()));
@@ -157,9 +157,9 @@ pub(super) fn use_wheel(surface: Option<&NodeRef>, scale: Scale, width: f64, dis
                 let (scale, width) = *latest.borrow();
                 dispatch.emit(if event.ctrl_key() {
                     let at = scale.time(pointer_x(event, &surface, width));
-                    Msg::ZoomAt(1.0 + (event.delta_y() / 300.0).clamp(-0.5, 1.0), at)
+                    PlayerMsg::ZoomAt(1.0 + (event.delta_y() / 300.0).clamp(-0.5, 1.0), at)
                 } else {
-                    Msg::Pan((event.delta_x() + event.delta_y()) / scale.width.max(1.0))
+                    PlayerMsg::Pan((event.delta_x() + event.delta_y()) / scale.width.max(1.0))
                 });
             })
         });

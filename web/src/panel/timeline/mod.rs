@@ -4,15 +4,15 @@ mod gestures;
 mod tracks;
 mod transport;
 
-use super::undo::Undo;
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::pending::mode;
 use std::rc::Rc;
 pub(crate) use tracks::{FUTURE_OVERLAY, PLAYHEAD, kind_class};
 pub(crate) use transport::{BACK, CLOCK, FORWARD, PAUSE, TO_START, icon, icon_button};
-use view::drawing::TimelineDrawing;
-use view::panel::{PendingPanel, TimelinePanel};
+use view_player::drawing::TimelineDrawing;
+use view_player::panel::{PendingPanel, TimelinePanel};
+use view_player::{LabRequest, Shared};
 
 use super::note;
 use super::overflow::{command, overflow_menu};
@@ -21,11 +21,10 @@ use gestures::{Phase, Pointers, pointer_handler, use_wheel};
 use scenario::text;
 use sim::Time;
 use transport::transport;
-use view::choice::DialogKind;
-use view::geometry::{Round, Size};
-use view::msg::Msg;
-use view::panel::RunNames;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::geometry::{Round, Size};
+use view_player::panel::RunNames;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The area of the tracks.
@@ -36,15 +35,14 @@ pub(crate) const NOW: &str = "overview-now";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
-    pub(crate) panel: Rc<TimelinePanel>,
+    pub(crate) panel: Shared<TimelinePanel>,
     pub(crate) now: Time,
     pub(crate) size: Size,
     /// The row above the tracks, while the timeline is expanded.
     pub(crate) overview: Html,
-    /// True if the page is embedded in another, which then keeps the wheel.
-    pub(crate) is_embedded: bool,
     pub(crate) is_log: bool,
-    pub(crate) undo: Option<Undo>,
+    /// The buttons for Undo, if it has a second row of controls. Only then does it take the wheel, and manual steps.
+    pub(crate) deck: Option<Html>,
     /// The pending events, in manual mode.
     pub(crate) pending: Option<Rc<PendingPanel>>,
     pub(crate) language: Language,
@@ -54,7 +52,7 @@ pub(crate) struct Props {
 /// The panel.
 #[component]
 pub(crate) fn Timeline(props: &Props) -> Html {
-    let Props { panel, now, size, overview, is_embedded, pending, language, dispatch, .. } = props;
+    let Props { panel, now, size, overview, deck, pending, language, dispatch, .. } = props;
 
     let timeline = &panel;
     let drawing = TimelineDrawing::of(panel, *now, *size, *language);
@@ -67,7 +65,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
     let onpointerdown = pointer_handler(Phase::Down, &surface, &pointers, scale, width, dispatch);
     let onpointermove = pointer_handler(Phase::Move, &surface, &pointers, scale, width, dispatch);
     let onpointerup = pointer_handler(Phase::Up, &surface, &pointers, scale, width, dispatch);
-    use_wheel((!is_embedded).then_some(&surface), scale, width, dispatch);
+    use_wheel(deck.is_some().then_some(&surface), scale, width, dispatch);
 
     let panel_class = classes!(
         "panel",
@@ -75,7 +73,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
         timeline.is_expanded.then_some("is-stretched"),
         timeline.compared.as_ref().map(|_| "has-pair")
     );
-    let steps = if *is_embedded { None } else { pending.as_deref() };
+    let steps = if deck.is_none() { None } else { pending.as_deref() };
 
     html! {
         <section class={panel_class} aria-label={text!(language, "panel.timeline")}>
@@ -83,7 +81,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
             { handle(timeline.is_expanded, text!(language, "whole-timeline"), dispatch) }
             <div class="deck">
                 { transport(panel, steps, *language, dispatch) }
-                if !*is_embedded { { run_controls(props) } }
+                if deck.is_some() { { run_controls(props) } }
             </div>
             <div class="time-sheet">
                 { overview.clone() }
@@ -114,7 +112,7 @@ pub(crate) fn Timeline(props: &Props) -> Html {
 }
 
 /// The second row of the deck: the mode, Undo, and the button that opens the whole timeline.
-fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: &Props) -> Html {
+fn run_controls(Props { panel, is_log, deck, pending, language, dispatch, .. }: &Props) -> Html {
     let is_stretched = panel.is_expanded;
     let label = match panel.branches.len() {
         0 | 1 => text!(language, "whole-run").to_owned(),
@@ -122,23 +120,23 @@ fn run_controls(Props { panel, is_log, undo, pending, language, dispatch, .. }: 
     };
     let items = html! {
         <>
-            { command(text!(language, "note-add"), Msg::BeginNote, dispatch) }
+            { command(text!(language, "note-add"), PlayerMsg::Lab(LabRequest::BeginNote), dispatch) }
             if panel.has_closed_notes {
-                { command(text!(language, "notes-show"), Msg::ReopenLesson, dispatch) }
+                { command(text!(language, "notes-show"), PlayerMsg::ReopenLesson, dispatch) }
             }
-            { command(text!(language, "branches"), Msg::OpenDialog(DialogKind::Branches), dispatch) }
+            { command(text!(language, "branches"), PlayerMsg::Lab(LabRequest::OpenBranches), dispatch) }
         </>
     };
 
     html! {
         <div class="run-controls">
             if !*is_log { { mode(pending.is_some(), *language, dispatch) } }
-            if let Some(undo) = undo { { undo.buttons(true, *language, dispatch) } }
+            { deck.clone() }
             <button
                 class="branches"
                 title={text!(language, "whole-timeline")}
                 aria-expanded={is_stretched.to_string()}
-                onclick={on_click(dispatch, Msg::ExpandTimeline(!is_stretched))}
+                onclick={on_click(dispatch, PlayerMsg::ExpandTimeline(!is_stretched))}
             >
                 <span key={label.clone()}>{ label }</span>
             </button>
@@ -160,7 +158,7 @@ fn names(names: &RunNames, dispatch: &Dispatch) -> Html {
 fn run_name(names: &RunNames, side: usize, dispatch: &Dispatch) -> Html {
     let is_on = names.is_changed == (side == 1);
     let class = classes!("run", is_on.then_some("is-on"));
-    let turn = if is_on { None } else { Some(on_click(dispatch, Msg::SwapPair)) };
+    let turn = if is_on { None } else { Some(on_click(dispatch, PlayerMsg::SwapPair)) };
     html! {
         <button
             key={names.full(side)}
@@ -178,12 +176,12 @@ fn run_name(names: &RunNames, side: usize, dispatch: &Dispatch) -> Html {
 
 /// The handle with which a phone shows the whole timeline: by a click, or by a drag upward.
 fn handle(is_stretched: bool, label: &'static str, dispatch: &Dispatch) -> Html {
-    let onclick = on_click(dispatch, Msg::ExpandTimeline(!is_stretched));
+    let onclick = on_click(dispatch, PlayerMsg::ExpandTimeline(!is_stretched));
     let dispatch = dispatch.clone();
     let onpointermove = Callback::from(move |event: PointerEvent| {
         let distance = event.movement_y();
         if event.buttons() == 1 && distance.abs() > MIN_DRAG_PX {
-            dispatch.emit(Msg::ExpandTimeline(distance < 0));
+            dispatch.emit(PlayerMsg::ExpandTimeline(distance < 0));
         }
     });
 

@@ -6,11 +6,11 @@ use crate::panel::drawing::{Drawing, drawn};
 use crate::panel::shape;
 use scenario::text;
 use sim::Time;
-use view::drawing::{Shape, TimelineDrawing};
-use view::geometry::{Round, Tracks};
-use view::msg::Msg;
-use view::panel::{MarkerKind, MarkerView, TimelinePanel};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::drawing::{Shape, TimelineDrawing};
+use view_player::geometry::{Round, Tracks};
+use view_player::panel::{MarkerKind, MarkerView, TimelinePanel};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The place of the playhead, its line and its handle.
@@ -50,7 +50,7 @@ pub(super) fn draw(
         drawn(key, Marker { marker: marker.clone(), shape, dispatch: dispatch.clone() })
     });
     let console = console.into_iter().map(|(record, dot)| {
-        let onclick = on_click(dispatch, Msg::SeekRecord(record));
+        let onclick = on_click(dispatch, PlayerMsg::SeekRecord(record));
         html! { <g key={record} {onclick}>{ drawn("dot", dot) }</g> }
     });
 
@@ -112,9 +112,9 @@ impl Drawing for Marker {
     fn draw(&self) -> Html {
         let Self { marker, shape, dispatch } = self;
         let msg = if marker.kind == MarkerKind::Difference {
-            Msg::ToDifference
+            PlayerMsg::ToDifference
         } else {
-            marker.record.map_or(Msg::Seek(marker.time), Msg::SeekRecord)
+            marker.record.map_or(PlayerMsg::Seek(marker.time), PlayerMsg::SeekRecord)
         };
 
         let mut element = shape::element(shape);

@@ -3,9 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::text;
-use view::msg::Msg;
-use view::panel::{PendingPanel, TimelinePanel};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::panel::{PendingPanel, TimelinePanel};
+use view_player::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -32,15 +32,16 @@ pub(crate) fn transport(
 
     // After the last manual step there is nothing to play, and a step forward delivers a message.
     let is_at_end = pending.is_some_and(|pending| pending.is_at_end);
-    let forward =
-        pending.and_then(|pending| pending.next.clone()).map_or(Msg::StepForward, Msg::Act);
+    let forward = pending
+        .and_then(|pending| pending.next.clone())
+        .map_or(PlayerMsg::StepForward, PlayerMsg::Act);
     let play_class = classes!("primary", "play", panel.is_play_awaited.then_some("is-awaited"));
 
     html! {
         <div class="drive">
-            { icon_button("start", TO_START, text!(language, "to-start"), Msg::ToStart, dispatch) }
-            { icon_button("", BACK, text!(language, "step-back"), Msg::StepBack, dispatch) }
-            <button class={play_class} disabled={is_at_end} onclick={on_click(dispatch, Msg::PlayOrPause)}>
+            { icon_button("start", TO_START, text!(language, "to-start"), PlayerMsg::ToStart, dispatch) }
+            { icon_button("", BACK, text!(language, "step-back"), PlayerMsg::StepBack, dispatch) }
+            <button class={play_class} disabled={is_at_end} onclick={on_click(dispatch, PlayerMsg::PlayOrPause)}>
                 { icon(playing) }
                 <span key={label}>{ label }</span>
             </button>
@@ -60,7 +61,7 @@ fn speed_menu(
 ) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-        Msg::SetSpeed(value.parse().unwrap_or_default())
+        PlayerMsg::SetSpeed(value.parse().unwrap_or_default())
     });
 
     // An option that the user has chosen ignores its attribute from then on, so the selected one is a new element.
@@ -82,7 +83,7 @@ pub(crate) fn icon_button(
     class: &'static str,
     path: &'static str,
     label: &'static str,
-    msg: Msg,
+    msg: PlayerMsg,
     dispatch: &Dispatch,
 ) -> Html {
     html! {

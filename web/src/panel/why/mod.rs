@@ -11,11 +11,10 @@ use crate::tools::tool::{Slot, Tools};
 use reason::paragraph;
 use scenario::text;
 use std::rc::Rc;
-use view::Page;
-use view::msg::Msg;
-use view::panel::RunNames;
-use view::tools::{AlgorithmView, StoryMsg, StoryView};
-use view::words::Language;
+use view_player::panel::RunNames;
+use view_player::tools::{AlgorithmView, StoryMsg, StoryView};
+use view_player::words::Language;
+use view_player::{PlayerMsg, WhyView};
 use yew::prelude::*;
 
 /// The panel Why.
@@ -44,7 +43,7 @@ pub(crate) enum Contents {
     /// The story; none until its code has arrived.
     Story(Option<Rc<StoryView>>),
     /// The last records, and true if lost messages are among them; none if no message was lost.
-    Records(Rc<Vec<view::panel::RecordExplanation>>, Option<bool>),
+    Records(Rc<Vec<view_player::panel::RecordExplanation>>, Option<bool>),
 }
 
 impl Drawing for Why {
@@ -56,7 +55,7 @@ impl Drawing for Why {
         } else {
             text!(language, "why-every-event")
         };
-        let show_records = |does| Msg::Story(StoryMsg::ShowRecords(does));
+        let show_records = |does| PlayerMsg::Story(StoryMsg::ShowRecords(does));
 
         html! {
             <section
@@ -67,7 +66,7 @@ impl Drawing for Why {
                     <h2>{ text!(language, "panel.why") }</h2>
                     { run_label(pair.as_deref()) }
                     if let (&Contents::Records(_, Some(is_on)), false) = (contents, self.has_listing()) {
-                        { choice("plain small losses", text!(language, "why-losses"), is_on, Msg::ShowLosses(!is_on), dispatch) }
+                        { choice("plain small losses", text!(language, "why-losses"), is_on, PlayerMsg::ShowLosses(!is_on), dispatch) }
                     }
                     <div class="seek why-views">
                         <div>
@@ -120,10 +119,10 @@ impl Why {
     }
 }
 
-fn earlier(why: &view::panel::RecordExplanation, dispatch: &Dispatch) -> Html {
+fn earlier(why: &view_player::panel::RecordExplanation, dispatch: &Dispatch) -> Html {
     html! {
         <li key={why.record} class={term_class(why.term)}>
-            <button class="earlier" onclick={on_click(dispatch, Msg::SeekRecord(why.record))}>
+            <button class="earlier" onclick={on_click(dispatch, PlayerMsg::SeekRecord(why.record))}>
                 <time translate="no">{ &why.time }</time>
                 <span>{ &why.headline }</span>
             </button>
@@ -134,7 +133,7 @@ fn earlier(why: &view::panel::RecordExplanation, dispatch: &Dispatch) -> Html {
 /// The newest record in full. The record is its key: a browser that translates the page wraps texts
 /// in elements of its own, and a text that only changed would stay translated.
 fn in_full(
-    why: &view::panel::RecordExplanation,
+    why: &view_player::panel::RecordExplanation,
     is_log: bool,
     language: Language,
     dispatch: &Dispatch,
@@ -154,8 +153,8 @@ fn in_full(
 }
 
 /// The violation, or else the newest row or record, for an embed without Why.
-pub(crate) fn why_line(page: &Page) -> Html {
-    let panel = &page.run.why;
+pub(crate) fn why_line(why: &WhyView) -> Html {
+    let panel = &why.panel;
     if let Some(violation) = &panel.violation {
         return html! {
             <p class="panel why-line is-broken" key={violation.title.clone()}>
@@ -165,7 +164,7 @@ pub(crate) fn why_line(page: &Page) -> Html {
         };
     }
 
-    let row = page.run.story.as_ref().and_then(|story| story.rows.first());
+    let row = why.story.as_ref().and_then(|story| story.rows.first());
     let (term, headline) = match (row, panel.records.first()) {
         (Some(row), _) => (row.term, &row.sentence),
         (None, Some(why)) => (why.term, &why.headline),

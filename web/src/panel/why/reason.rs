@@ -3,10 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use raft::Rule;
-use view::msg::Msg;
-use view::sources::cited;
-use view::tools::SettingsMsg;
-use view::words::Language;
+use view_player::sources::cited;
+use view_player::words::Language;
+use view_player::{LabRequest, PlayerMsg};
 use yew::prelude::*;
 
 pub(crate) fn paragraph(
@@ -22,7 +21,7 @@ pub(crate) fn paragraph(
                 { " " }
                 <button
                     class="section link"
-                    onclick={on_click(dispatch, Msg::Settings(SettingsMsg::ShowRule(rule)))}
+                    onclick={on_click(dispatch, PlayerMsg::Lab(LabRequest::ShowRule(rule)))}
                 >
                     { cited(rule.section(), language) }
                 </button>

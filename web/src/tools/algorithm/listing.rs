@@ -1,4 +1,4 @@
-//! Translates the listings to HTML. `view/src/drawing/listing.rs` lays them out for pictures.
+//! Translates the listings to HTML. `view-player/src/drawing/listing.rs` lays them out for pictures.
 //!
 //! A sentence is its own key: a browser that translates the page would keep a changed text. The lines are not
 //! translated and have their rows as keys, so that the next handler reuses their elements.
@@ -8,11 +8,10 @@ use crate::panel::button::{button, on_click};
 use crate::panel::listing::{facts, line_class, line_text};
 use crate::panel::why::reason::paragraph;
 use scenario::text;
-use view::msg::Msg;
-use view::panel::{ListingLine, ListingView, Reason};
-use view::tools::{AlgorithmMsg, AlgorithmView, Purpose, SettingsMsg};
-use view::words::Language;
-use view::{Handler, LineState};
+use view_player::panel::{ListingLine, ListingView, Reason};
+use view_player::tools::{AlgorithmMsg, AlgorithmView, Purpose};
+use view_player::words::Language;
+use view_player::{Handler, LabRequest, LineState, PlayerMsg};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -52,7 +51,7 @@ impl Listings<'_> {
     /// A title that opens the list of all handlers.
     fn menu(self, title: &str, browsed: Option<Handler>) -> Html {
         let onchange = self.dispatch.reform(|event: Event| {
-            Msg::Algorithm(AlgorithmMsg::Choose(
+            PlayerMsg::Algorithm(AlgorithmMsg::Choose(
                 event.target_unchecked_into::<HtmlSelectElement>().value(),
             ))
         });
@@ -118,11 +117,11 @@ impl Listings<'_> {
                     class="handler-line"
                     translate="no"
                     aria-expanded={is_chosen.to_string()}
-                    onclick={on_click(dispatch, Msg::Algorithm(AlgorithmMsg::Choose(choice)))}
-                    onpointerenter={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(highlight)))}
-                    onpointerleave={dispatch.reform(|_| Msg::Algorithm(AlgorithmMsg::Point(None)))}
-                    onfocus={dispatch.reform(move |_| Msg::Algorithm(AlgorithmMsg::Point(highlight)))}
-                    onblur={dispatch.reform(|_| Msg::Algorithm(AlgorithmMsg::Point(None)))}
+                    onclick={on_click(dispatch, PlayerMsg::Algorithm(AlgorithmMsg::Choose(choice)))}
+                    onpointerenter={dispatch.reform(move |_| PlayerMsg::Algorithm(AlgorithmMsg::Point(highlight)))}
+                    onpointerleave={dispatch.reform(|_| PlayerMsg::Algorithm(AlgorithmMsg::Point(None)))}
+                    onfocus={dispatch.reform(move |_| PlayerMsg::Algorithm(AlgorithmMsg::Point(highlight)))}
+                    onblur={dispatch.reform(|_| PlayerMsg::Algorithm(AlgorithmMsg::Point(None)))}
                 >
                     { line_text(line, has_values, language) }
                 </button>
@@ -147,16 +146,16 @@ impl Listings<'_> {
             (text!(language, "algorithm-run"), AlgorithmMsg::Find(name.clone(), Purpose::RunTo))
         };
         let back = AlgorithmMsg::Find(name.clone(), Purpose::BackTo);
-        let counterexample = Msg::Settings(SettingsMsg::RunWithout(line.line.rule));
+        let counterexample = PlayerMsg::Lab(LabRequest::RunWithout(line.line.rule));
 
         html! {
             <div class="handler-actions">
                 if view.can_run && line.state != LineState::Disabled {
-                    { button("small", run, Msg::Algorithm(msg), dispatch) }
-                    { button("small", text!(language, "algorithm-back"), Msg::Algorithm(back), dispatch) }
+                    { button("small", run, PlayerMsg::Algorithm(msg), dispatch) }
+                    { button("small", text!(language, "algorithm-back"), PlayerMsg::Algorithm(back), dispatch) }
                 }
                 if view.can_strike && (is_off || line.line.can_be_disabled) {
-                    { button("small", switch, Msg::Algorithm(AlgorithmMsg::Switch(line.line.rule)), dispatch) }
+                    { button("small", switch, PlayerMsg::Algorithm(AlgorithmMsg::Switch(line.line.rule)), dispatch) }
                 }
                 if view.offers_counterexamples && is_off {
                     { button("small", text!(language, "run-without"), counterexample, dispatch) }

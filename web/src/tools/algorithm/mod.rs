@@ -5,7 +5,7 @@ mod listing;
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use listing::Listings;
-use view::words::Language;
+use view_player::words::Language;
 use yew::Html;
 
 pub(super) struct Algorithm;

@@ -2,8 +2,8 @@
 
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
-use view::panel::Item;
-use view::tools::CardRow;
+use view_player::panel::Item;
+use view_player::tools::CardRow;
 use yew::prelude::*;
 
 /// A label with its value, and the actions beside it.

@@ -3,10 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::text;
-use view::CardMsg;
-use view::msg::Msg;
-use view::tools::Editing;
-use view::words::Language;
+use view_player::tools::Editing;
+use view_player::words::Language;
+use view_player::{CardMsg, PlayerMsg};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -18,7 +17,7 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
 
     let oninput = dispatch.reform(|event: InputEvent| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        Msg::CardMsg(CardMsg::Type(input.value()))
+        PlayerMsg::CardMsg(CardMsg::Type(input.value()))
     });
     let keys = dispatch.clone();
     let onkeydown = move |event: KeyboardEvent| {
@@ -26,8 +25,8 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
         event.stop_propagation();
         let is_in_input = event.target_dyn_into::<HtmlInputElement>().is_some();
         match event.key().as_str() {
-            "Enter" if is_in_input => keys.emit(Msg::CardMsg(CardMsg::Apply)),
-            "Escape" => keys.emit(Msg::CardMsg(CardMsg::Cancel)),
+            "Enter" if is_in_input => keys.emit(PlayerMsg::CardMsg(CardMsg::Apply)),
+            "Escape" => keys.emit(PlayerMsg::CardMsg(CardMsg::Cancel)),
             _ => {}
         }
     };
@@ -53,11 +52,11 @@ pub(super) fn form(editing: &Editing, language: Language, dispatch: &Dispatch) -
                 <button
                     class="primary small"
                     disabled={is_refused}
-                    onclick={on_click(dispatch, Msg::CardMsg(CardMsg::Apply))}
+                    onclick={on_click(dispatch, PlayerMsg::CardMsg(CardMsg::Apply))}
                 >
                     { text!(language, "edit-apply") }
                 </button>
-                { button("small", text!(language, "download-cancel"), Msg::CardMsg(CardMsg::Cancel), dispatch) }
+                { button("small", text!(language, "download-cancel"), PlayerMsg::CardMsg(CardMsg::Cancel), dispatch) }
                 <small>{ text!(language, "edit-marks") }</small>
             </div>
         </div>

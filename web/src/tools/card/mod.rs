@@ -9,7 +9,7 @@ use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
 use crate::panel::drawing::drawn;
 use panel::CardPanel;
-use view::words::Language;
+use view_player::words::Language;
 use yew::Html;
 
 pub(super) struct Card;

@@ -12,10 +12,9 @@ use crate::panel::logs::write;
 use crate::panel::{MENU_FOCUS_NAME, term_class};
 use scenario::{GlossaryTerm, text};
 use std::rc::Rc;
-use view::msg::Msg;
-use view::tools::{CardView, Subject, TrialsMsg};
-use view::words::Language;
-use view::{CardMsg, CardSection};
+use view_player::tools::{CardView, Subject};
+use view_player::words::Language;
+use view_player::{CardMsg, CardSection, LabRequest, PlayerMsg};
 use yew::prelude::*;
 
 /// A field with more letters than this takes a whole line.
@@ -52,10 +51,10 @@ impl Drawing for CardPanel {
                         { write::selected_leader(next, *server, *language, dispatch) }
                     }
                     if is_selected {
-                        <button class="primary card-play" onclick={on_click(dispatch, Msg::PlayOrPause)}>
+                        <button class="primary card-play" onclick={on_click(dispatch, PlayerMsg::PlayOrPause)}>
                             <span key={play}>{ play }</span>
                         </button>
-                        { sign_button("plain icon", text!(language, "close"), "×", Msg::Deselect, dispatch) }
+                        { sign_button("plain icon", text!(language, "close"), "×", PlayerMsg::Deselect, dispatch) }
                     }
                 </header>
                 if let Some(editing) = &card.editing {
@@ -100,14 +99,14 @@ impl CardPanel {
                 <div class="card-sections">
                     { self.legend.clone() }
                     if card.subject == Subject::Message {
-                        { button("plain", text!(language, "pin"), Msg::TogglePinOfSelected, dispatch) }
+                        { button("plain", text!(language, "pin"), PlayerMsg::TogglePinOfSelected, dispatch) }
                     }
                     if card.offers_failover {
-                        { button("plain", text!(language, "trials-site-question"), Msg::Trials(TrialsMsg::FailSelectedSite), dispatch) }
+                        { button("plain", text!(language, "trials-site-question"), PlayerMsg::Lab(LabRequest::FailSelectedSite), dispatch) }
                     }
                     { for card.sections.iter().map(|(section, label)| self.section(*section, label)) }
                     if card.shows_values.is_some() {
-                        { self.toggle("plain card-values", text!(language, "card-values"), !is_folded && !has_rows, Msg::ToggleCardValues) }
+                        { self.toggle("plain card-values", text!(language, "card-values"), !is_folded && !has_rows, PlayerMsg::ToggleCardValues) }
                     }
                 </div>
             </>
@@ -125,7 +124,7 @@ impl CardPanel {
             <button
                 class={classes!("editable", editable.old.is_some().then_some("is-edited"))}
                 aria-label={text!(self.language, "edit-field", field = name, value = text)}
-                onclick={on_click(&self.dispatch, Msg::CardMsg(CardMsg::Begin(editable.field)))}
+                onclick={on_click(&self.dispatch, PlayerMsg::CardMsg(CardMsg::Begin(editable.field)))}
             >
                 { &text }
             </button>
@@ -157,11 +156,11 @@ impl CardPanel {
 
     fn section(&self, section: CardSection, label: &str) -> Html {
         let is_open = self.card.open == Some(section);
-        self.toggle("plain", label, is_open, Msg::ToggleCardSection(section))
+        self.toggle("plain", label, is_open, PlayerMsg::ToggleCardSection(section))
     }
 
     /// A button that opens or closes a part of the card.
-    fn toggle(&self, class: &'static str, label: &str, is_open: bool, msg: Msg) -> Html {
+    fn toggle(&self, class: &'static str, label: &str, is_open: bool, msg: PlayerMsg) -> Html {
         html! {
             <button {class} aria-expanded={is_open.to_string()} onclick={on_click(&self.dispatch, msg)}>
                 <span key={label.to_owned()}>{ label }</span>

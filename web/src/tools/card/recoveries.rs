@@ -6,10 +6,10 @@ use crate::panel::MENU_FOCUS_NAME;
 use crate::panel::arrow_keys::move_focus;
 use crate::panel::button::sign_button;
 use scenario::text;
-use view::choice::MenuTarget;
-use view::msg::Msg;
-use view::panel::{MenuSection, MenuView};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::choice::MenuTarget;
+use view_player::panel::{MenuSection, MenuView};
+use view_player::words::Language;
 use yew::prelude::*;
 
 pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatch) -> Html {
@@ -28,7 +28,7 @@ pub(super) fn recoveries(menu: &MenuView, language: Language, dispatch: &Dispatc
         >
             <header>
                 <h3>{ &menu.title }</h3>
-                { sign_button("plain icon", text!(language, "close"), "×", Msg::OpenMenu(MenuTarget::Nothing), dispatch) }
+                { sign_button("plain icon", text!(language, "close"), "×", PlayerMsg::OpenMenu(MenuTarget::Nothing), dispatch) }
             </header>
             <p class="hint">{ &menu.state }</p>
             <dl>{ for styles }</dl>

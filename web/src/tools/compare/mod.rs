@@ -5,14 +5,14 @@ mod plot;
 mod trials;
 pub(super) mod workers;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
-use view::Effect;
-use view::store::Store;
+use view::msg::Msg;
 use view::tools::Content;
-use view::words::Language;
+use view::{Effect, Lab};
+use view_player::words::Language;
 use yew::{Html, html};
 
 #[derive(Default)]
@@ -20,9 +20,9 @@ pub(super) struct Compare {
     workers: RefCell<Option<Pool>>,
 }
 
-impl Tool for Compare {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer(drawer) = slot else { return None };
+impl LabTool for Compare {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Drawer(drawer) = slot else { return None };
         let Content::Compare(view, trials) = &*drawer.content else { return None };
         let content = match trials {
             Some(trials) => trials::compare(view, trials, language, dispatch),
@@ -31,7 +31,7 @@ impl Tool for Compare {
         Some(html! { <div class="drawer-body compare">{ content }</div> })
     }
 
-    fn perform(&self, effect: &Effect, _: &Store, dispatch: &Dispatch) {
+    fn perform(&self, effect: &Effect, _: &Lab, dispatch: &Dispatch<Msg>) {
         if let Effect::Trials(task) = effect {
             self.workers.replace(task.as_deref().map(|task| workers::start(task, dispatch)));
         }

@@ -7,7 +7,8 @@ use view::msg::Msg;
 use view::tools::{
     ChangeDraftView, CompareMsg, CompareView, DifferenceView, PairView, SettingsMsg,
 };
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -16,7 +17,7 @@ pub(crate) fn compare_button(
     change: Change,
     is_open: bool,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let text = text!(language, "compare-with");
     let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Choose(change)));
@@ -35,7 +36,11 @@ pub(crate) fn compare_button(
 }
 
 /// The open choice: the other value, and from when on.
-pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn choosing(
+    view: &ChangeDraftView,
+    language: Language,
+    dispatch: &Dispatch<Msg>,
+) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         Msg::Compare(CompareMsg::TypeValue(
             event.target_unchecked_into::<HtmlInputElement>().value(),
@@ -89,7 +94,7 @@ pub(crate) fn choosing(view: &ChangeDraftView, language: Language, dispatch: &Di
 }
 
 /// The two runs, or the differences from which to choose the second.
-pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     match &view.pair {
         Some(pair) => runs(pair, language, dispatch),
         None => choices(view, language, dispatch),
@@ -97,7 +102,7 @@ pub(super) fn one_run(view: &CompareView, language: Language, dispatch: &Dispatc
 }
 
 /// The differences to choose from, below the open one.
-pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let group = |(name, choices): &(&'static str, Vec<(Change, String)>)| {
         let one = |(change, text): &(Change, String)| {
             let onclick = on_click(dispatch, Msg::Compare(CompareMsg::Choose(*change)));
@@ -119,7 +124,7 @@ pub(super) fn choices(view: &CompareView, language: Language, dispatch: &Dispatc
     }
 }
 
-fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
+fn runs(pair: &PairView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let [own, changed] = [0, 1].map(|side| pair.names.runs[side].clone());
     let shown = |side: usize| (pair.names.is_changed == (side == 1)).then_some("is-shown");
     let figure = |(name, [own, changed]): &(&'static str, [String; 2])| {
@@ -140,7 +145,7 @@ fn runs(pair: &PairView, language: Language, dispatch: &Dispatch) -> Html {
                 <button
                     class="small"
                     title={text!(language, "compare-end")}
-                    onclick={on_click(dispatch, Msg::EndComparison)}
+                    onclick={on_click(dispatch, PlayerMsg::EndComparison)}
                 >
                     { text!(language, "compare-stop") }
                 </button>
@@ -170,7 +175,7 @@ fn difference(
     pair: &PairView,
     first: &DifferenceView,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let did = |side: usize| {
         let text = &first.actions[side];
@@ -189,7 +194,7 @@ fn difference(
                 <button
                     key={first.at.clone()}
                     class="link"
-                    onclick={on_click(dispatch, Msg::ToDifference)}
+                    onclick={on_click(dispatch, PlayerMsg::ToDifference)}
                 >
                     { &first.at }
                 </button>

@@ -5,11 +5,11 @@ use crate::panel::button::button;
 use crate::panel::{is_activation_key, shape};
 use crate::ports::{self, SizeObserver};
 use scenario::text;
-use view::drawing::{PlotDrawing, PlotPoint};
-use view::geometry::{Point, Round, Size};
 use view::msg::Msg;
 use view::tools::{StudyView, TrialsMsg};
-use view::words::Language;
+use view_player::drawing::{PlotDrawing, PlotPoint};
+use view_player::geometry::{Point, Round, Size};
+use view_player::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ const CALLOUT: Size = Size { width: 250.0, height: 76.0 };
 pub(super) struct Props {
     pub(super) study: StudyView,
     pub(super) language: Language,
-    pub(super) dispatch: Dispatch,
+    pub(super) dispatch: Dispatch<Msg>,
 }
 
 pub(super) enum PlotMsg {
@@ -185,7 +185,7 @@ impl Plot {
 }
 
 /// The ways on from an open trial. Only a phone needs the first, because there the tool covers the run.
-pub(super) fn trial_buttons(language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn trial_buttons(language: Language, dispatch: &Dispatch<Msg>) -> Html {
     html! {
         <span class="trial-buttons">
             { button("link", text!(language, "trials-show"), Msg::CloseDrawer, dispatch) }

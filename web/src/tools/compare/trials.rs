@@ -9,11 +9,11 @@ use crate::panel::shape;
 use crate::ports;
 use scenario::text;
 use std::rc::Rc;
-use view::drawing::PlotDrawing;
 use view::msg::Msg;
 use view::tools::failover::{Example, Measure, Note, Row, StepRow, measure_name, step_columns};
 use view::tools::{CompareView, Deployment, StudyView, TrialProgress, TrialsMsg, TrialsView};
-use view::words::Language;
+use view_player::drawing::PlotDrawing;
+use view_player::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub(super) fn compare(
     view: &CompareView,
     trials: &TrialsView,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let panel = trials.study.as_ref().map(|study| StudyPanel { study, language, dispatch });
     let has_callout = trials.study.as_ref().is_some_and(|study| study.open_point.is_some());
@@ -82,7 +82,7 @@ fn deployment(deployment: &Deployment) -> Html {
 struct StudyPanel<'a> {
     study: &'a StudyView,
     language: Language,
-    dispatch: &'a Dispatch,
+    dispatch: &'a Dispatch<Msg>,
 }
 
 impl StudyPanel<'_> {

@@ -8,7 +8,7 @@ use view::tools::{TrialTask, TrialsMsg};
 use wasm_bindgen::JsValue;
 
 /// Starts the workers, which end when the pool is dropped.
-pub(super) fn start(task: &TrialTask, dispatch: &Dispatch) -> Pool {
+pub(super) fn start(task: &TrialTask, dispatch: &Dispatch<Msg>) -> Pool {
     let dispatch = dispatch.clone();
     let on_event: Rc<dyn Fn(WorkerEvent)> = Rc::new(move |event| {
         let batch = match event {

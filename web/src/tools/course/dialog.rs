@@ -7,12 +7,13 @@ use crate::tools::scenario::editor::open_file;
 use scenario::text;
 use view::msg::Msg;
 use view::tools::{ChapterRows, Course, CourseMsg, LessonRow, NextLesson, ScenarioMsg};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The lesson to continue with, the chapters, and the reader's own lessons. The articles have their own list, so
 /// beside them only the last are shown.
-pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     if let Some(href) = ports::reachable_course(language) {
         return html! {
             <div class="course">
@@ -39,7 +40,7 @@ pub(crate) fn course(course: &Course, language: Language, dispatch: &Dispatch) -
     }
 }
 
-fn resume_button(next: &NextLesson, language: Language, dispatch: &Dispatch) -> Html {
+fn resume_button(next: &NextLesson, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let LessonRow { name, number, title, .. } = &next.row;
     let part = |position: usize| {
         let class = match position.cmp(&next.note_number) {
@@ -84,7 +85,7 @@ fn chapter(
     chapter: &ChapterRows,
     current: Option<&'static str>,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let row = |row: &LessonRow| {
         let name = row.name;
@@ -105,7 +106,7 @@ fn chapter(
                         <small>{ text!(language, "course-minutes", minutes = row.minutes) }</small>
                     }
                 </button>
-                if let Some(address) = view::user_code::exercise_after(name) {
+                if let Some(address) = view_player::user_code::exercise_after(name) {
                     <a
                         class="write-it"
                         href={address}
@@ -133,7 +134,7 @@ fn chapter(
 }
 
 /// The reader's own lessons, and the ways to get one more.
-fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Html {
+fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let row = |(position, (title, minutes)): (usize, &(String, u32))| {
         let forget = text!(language, "forget-lesson", title = title);
         html! {
@@ -163,7 +164,7 @@ fn user_lessons(course: &Course, language: Language, dispatch: &Dispatch) -> Htm
         <section class="unit is-own">
             <header><h3>{ text!(language, "course-user-lessons") }</h3></header>
             if let Some(closed) = &course.closed_scenario {
-                <button class="choice" onclick={on_click(dispatch, Msg::ReopenLesson)}>
+                <button class="choice" onclick={on_click(dispatch, PlayerMsg::ReopenLesson)}>
                     { closed.clone() }
                 </button>
             }

@@ -5,7 +5,7 @@ use scenario::text;
 use serde::de::DeserializeOwned;
 use view::course_progress::CourseProgress;
 use view::saved::{Backup, BackupError, BackupHeader};
-use view::words::Language;
+use view_player::words::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{File, HtmlInputElement};
 use yew::platform::spawn_local;

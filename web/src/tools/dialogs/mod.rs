@@ -3,33 +3,34 @@
 mod backup;
 mod saved_runs;
 
-use super::tool::{DialogContext, Slot, Tool as ToolComponents};
+use super::lab_tool::{DialogContext, LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use crate::panel::learn::learn_link;
 use crate::{ports, site};
 use saved_runs::SavedRuns;
 use scenario::{rows, text};
-use view::Section;
-use view::choice::{DialogKind, Tab, Tool};
-use view::keys::ZOOM;
+use view::DialogKind;
 use view::msg::Msg;
-use view::panel::BranchView;
 use view::tools::Dialog;
-use view::words::Language;
+use view_player::choice::{Tab, Tool};
+use view_player::keys::ZOOM;
+use view_player::panel::BranchView;
+use view_player::words::Language;
+use view_player::{PlayerMsg, Section};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 pub(super) struct Dialogs;
 
-impl ToolComponents for Dialogs {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Dialog(dialog, context) = slot else { return None };
+impl LabTool for Dialogs {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Dialog(dialog, context) = slot else { return None };
         match dialog {
             Dialog::Lessons(_) | Dialog::Share(_) => None,
             Dialog::CopyFallback(text) => Some(refused(text, language)),
             Dialog::Help(keys) => Some(help(keys)),
-            Dialog::Branches => Some(branches(&context.branches, language, dispatch)),
+            Dialog::Branches(all) => Some(branches(all, language, dispatch)),
             Dialog::Menu => Some(menu(context, language, dispatch)),
         }
     }
@@ -39,7 +40,7 @@ impl ToolComponents for Dialogs {
 const ELSEWHERE: [Section; 3] = [Section::Practice, Section::Manual, Section::Search];
 
 /// The less frequent commands, and on a phone all that the bar has no room for. Each closes the menu, or opens another dialog in its place.
-fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Html {
+fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let theme = context.theme;
     let item = |label: &'static str, lang: Option<&'static str>, msg: Msg| {
         let dispatch = dispatch.clone();
@@ -47,7 +48,7 @@ fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Htm
             dispatch.emit(Msg::CloseDialog);
             dispatch.emit(msg.clone());
             // Manual mode needs its list of pending messages.
-            if matches!(msg, Msg::Act(_)) {
+            if matches!(msg, Msg::Player(PlayerMsg::Act(_))) {
                 dispatch.emit(Msg::ShowPanel(Tab::Why));
             }
         };
@@ -63,21 +64,21 @@ fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Htm
     let tools = if is_log {
         &[]
     } else if context.has_user_code {
-        view::user_code::TOOLS
+        view_player::user_code::TOOLS
     } else {
         Tool::IN_BAR
     };
     let mode_item = sim::Action::set_manual(!context.is_manual)
-        .map(|action| item(other_mode, None, Msg::Act(action)));
+        .map(|action| item(other_mode, None, PlayerMsg::Act(action).into()));
     let tool_items = tools
         .iter()
         .map(|it| item(language.part(rows!("panel"), it.id(), 0), None, Msg::OpenTool(*it)));
-    let language_items =
-        others.map(|other| item(other.name(), Some(other.code()), Msg::SetLanguage(*other)));
+    let language_items = others
+        .map(|other| item(other.name(), Some(other.code()), PlayerMsg::SetLanguage(*other).into()));
     html! {
         <>
             <ul class="choices is-row">
-                <li>{ learn_link("choice", language, dispatch) }</li>
+                <li>{ learn_link("choice", language, &dispatch.player()) }</li>
                 { for ELSEWHERE.map(|section| html! { <li>{ site::link(section, None, "choice", language) }</li> }) }
             </ul>
             <ul class="choices for-phones">
@@ -86,7 +87,7 @@ fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Htm
                     { item(text!(language, "note-add"), None, Msg::BeginNote) }
                 }
                 if context.has_closed_notes {
-                    { item(text!(language, "notes-show"), None, Msg::ReopenLesson) }
+                    { item(text!(language, "notes-show"), None, PlayerMsg::ReopenLesson.into()) }
                 }
                 { for tool_items }
             </ul>
@@ -96,7 +97,7 @@ fn menu(context: &DialogContext, language: Language, dispatch: &Dispatch) -> Htm
                 if !is_log {
                     { item(text!(language, "branches"), None, Msg::OpenDialog(DialogKind::Branches)) }
                 }
-                { item(text!(language, "zoom-in"), None, Msg::Zoom(1.0 / ZOOM)) }
+                { item(text!(language, "zoom-in"), None, PlayerMsg::Zoom(1.0 / ZOOM).into()) }
                 { item(text!(language, "colours"), None, Msg::SetTheme(ports::other_theme(theme))) }
                 { item(text!(language, "help-title"), None, Msg::OpenDialog(DialogKind::Help)) }
                 <li>
@@ -149,7 +150,7 @@ fn help(keys: &[(&'static str, String)]) -> Html {
 }
 
 /// The field in which the branch that is shown gets a name.
-fn rename(branch: &BranchView, language: Language, dispatch: &Dispatch) -> Html {
+fn rename(branch: &BranchView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let id = branch.id;
     let onchange = dispatch.reform(move |event: Event| {
         Msg::RenameBranch(id, event.target_unchecked_into::<HtmlInputElement>().value())
@@ -170,7 +171,7 @@ fn rename(branch: &BranchView, language: Language, dispatch: &Dispatch) -> Html 
     }
 }
 
-fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) -> Html {
+fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let branch = |branch: &BranchView| {
         let id = branch.id;
         let depth = match branch.depth {
@@ -185,7 +186,7 @@ fn branches(branches: &[BranchView], language: Language, dispatch: &Dispatch) ->
                 <button
                     class="choice"
                     aria-current={branch.is_current.then_some("true")}
-                    onclick={on_click(dispatch, Msg::SwitchBranch(id))}
+                    onclick={on_click(dispatch, PlayerMsg::SwitchBranch(id))}
                 >
                     { &branch.label }
                     if branch.is_current {

@@ -5,7 +5,7 @@ use crate::ports;
 use scenario::text;
 use std::rc::Rc;
 use view::saved::Version;
-use view::words::Language;
+use view_player::words::Language;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

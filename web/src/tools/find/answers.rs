@@ -5,11 +5,11 @@ use crate::panel::button::button;
 use scenario::text;
 use view::msg::Msg;
 use view::tools::{Answers, Claim, SearchButton, SearchMsg, SearchView, TableMsg};
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The answers, each with the button that plays it.
-pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let answer = |answer: &Option<(String, bool)>, claim: Claim| {
         html! {
             if let Some((text, has_run)) = answer {
@@ -74,7 +74,7 @@ pub(crate) fn answers(answers: &Answers, language: Language, dispatch: &Dispatch
 }
 
 /// A question for the searches, with its answer so far.
-fn search(view: &SearchView, language: Language, dispatch: &Dispatch) -> Html {
+fn search(view: &SearchView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let offer = |offer: SearchButton| {
         let ask = Msg::Search;
         let (class, name, msg) = match offer {

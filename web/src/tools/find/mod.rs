@@ -5,15 +5,15 @@ mod panel;
 pub(super) mod question_worker;
 pub(super) mod workers;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use crate::workers::Pool;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::Effect;
-use view::store::Store;
+use view::msg::Msg;
 use view::tools::Content;
-use view::words::Language;
+use view::{Effect, Lab};
+use view_player::words::Language;
 use workers::Search;
 use yew::Html;
 
@@ -23,14 +23,14 @@ pub(super) struct Find {
     question: RefCell<Option<Pool>>,
 }
 
-impl Tool for Find {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer(drawer) = slot else { return None };
+impl LabTool for Find {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Drawer(drawer) = slot else { return None };
         let Content::Find(view, answers) = &*drawer.content else { return None };
         Some(panel::find(view, answers, language, dispatch))
     }
 
-    fn perform(&self, effect: &Effect, _: &Store, dispatch: &Dispatch) {
+    fn perform(&self, effect: &Effect, _: &Lab, dispatch: &Dispatch<Msg>) {
         if let Effect::Find(task) = effect {
             self.search.take();
             self.search.replace(task.clone().map(|task| Search::start(task, dispatch)));

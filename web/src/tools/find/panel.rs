@@ -10,7 +10,7 @@ use sim::Property;
 use view::finder::{Fault, Frequency, SearchOptions};
 use view::msg::Msg;
 use view::tools::{Answers, FindMsg, FindView, FoundView, StepsView};
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub(crate) fn find(
     view: &FindView,
     asked: &Answers,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let chosen = view.off.first().map(|(id, _)| *id);
     let rules = view.choices.clone();
@@ -89,7 +89,7 @@ pub(crate) fn find(
 }
 
 /// The button that starts the search, or starts it again.
-fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
+fn start(view: &FindView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let text = match view.progress.is_empty() {
         true => text!(language, "find-start"),
         false => text!(language, "find-again"),
@@ -101,7 +101,7 @@ fn start(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
     html! { <button key={text} class="primary" {onclick}>{ text }</button> }
 }
 
-fn found(run: &FoundView, language: Language, dispatch: &Dispatch) -> Html {
+fn found(run: &FoundView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let action = |(position, (time, text)): (usize, &(String, String))| {
         html! {
             <li key={format!("{position} {time} {text}")}>
@@ -146,7 +146,7 @@ fn steps(steps: &StepsView, language: Language) -> Html {
 }
 
 /// The choices for a search: what may go wrong and how often, which property, and from where.
-fn search_options(view: &FindView, language: Language, dispatch: &Dispatch) -> Html {
+fn search_options(view: &FindView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let (options, asks) = (view.options, |options| Msg::Find(FindMsg::SetOptions(options)));
     let shares =
         Frequency::ALL.map(|one| (one, language.part(rows!("find-share"), one.id(), 0).into()));

@@ -8,7 +8,7 @@ use view::tools::{SearchMsg, SearchTask};
 use wasm_bindgen::JsValue;
 
 /// Starts a search, which ends when the pool is dropped.
-pub(super) fn start(task: &SearchTask, dispatch: &Dispatch) -> Pool {
+pub(super) fn start(task: &SearchTask, dispatch: &Dispatch<Msg>) -> Pool {
     let mut pool = Pool::new();
     let start_ms = js_sys::Date::now();
     let dispatch = dispatch.clone();

@@ -20,11 +20,11 @@ pub(super) struct Search {
     /// The number of workers started so far, from which each has its seed.
     started: Cell<u32>,
     start_ms: f64,
-    dispatch: Dispatch,
+    dispatch: Dispatch<Msg>,
 }
 
 impl Search {
-    pub(super) fn start(task: FindTask, dispatch: &Dispatch) -> Rc<Self> {
+    pub(super) fn start(task: FindTask, dispatch: &Dispatch<Msg>) -> Rc<Self> {
         let pool = RefCell::new(Pool::new());
         let dispatch = dispatch.clone();
         let search = Rc::new(Self {

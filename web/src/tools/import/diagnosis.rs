@@ -6,13 +6,14 @@ use playback::messages::{Claim, LeaderRow, Period, Quoted};
 use scenario::text;
 use view::msg::Msg;
 use view::tools::LogReport;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 use yew::prelude::*;
 
 pub(crate) fn diagnosis(
     LogReport { is_guessed, diagnosis, leaders, warnings, checked }: &LogReport,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let quoted = |it: &Quoted| {
         html! {
@@ -21,7 +22,7 @@ pub(crate) fn diagnosis(
                 <button
                     class="link"
                     translate="no"
-                    onclick={on_click(dispatch, Msg::Seek(it.time))}
+                    onclick={on_click(dispatch, PlayerMsg::Seek(it.time))}
                 >
                     { &it.location }
                 </button>
@@ -87,14 +88,14 @@ pub(crate) fn diagnosis(
     }
 }
 
-fn leader(row: &LeaderRow, dispatch: &Dispatch) -> Html {
+fn leader(row: &LeaderRow, dispatch: &Dispatch<Msg>) -> Html {
     match row {
         LeaderRow::Leader { time, sentence, record } => html! {
             <li key={format!("{record} {}", row.text())}>
                 <button
                     class="link"
                     translate="no"
-                    onclick={on_click(dispatch, Msg::SeekRecord(*record))}
+                    onclick={on_click(dispatch, PlayerMsg::SeekRecord(*record))}
                 >
                     { time }
                 </button>

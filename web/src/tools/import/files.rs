@@ -41,19 +41,19 @@ pub(crate) fn can_choose() -> bool {
 }
 
 /// Opens files as one log.
-pub(crate) fn open(files: Vec<File>, dispatch: &Dispatch) {
+pub(crate) fn open(files: Vec<File>, dispatch: &Dispatch<Msg>) {
     let sources = files.into_iter().map(|file| Source::named(JsValue::NULL, file.into()));
     spawn_local(show(sources.collect(), dispatch.clone(), false));
 }
 
 /// Opens the files and folders that were dropped.
-pub(crate) fn open_dropped(files: Vec<DroppedFile>, dispatch: &Dispatch) {
+pub(crate) fn open_dropped(files: Vec<DroppedFile>, dispatch: &Dispatch<Msg>) {
     let sources = files.into_iter().map(|(file, entry)| Source::named(entry, file));
     spawn_local(show(sources.collect(), dispatch.clone(), false));
 }
 
 /// Lets the user choose files, and follows them at once.
-pub(crate) fn choose_and_follow(dispatch: &Dispatch) {
+pub(crate) fn choose_and_follow(dispatch: &Dispatch<Msg>) {
     let dispatch = dispatch.clone();
     spawn_local(async move {
         let options = Object::new();
@@ -68,7 +68,7 @@ pub(crate) fn choose_and_follow(dispatch: &Dispatch) {
     });
 }
 
-async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
+async fn show(sources: Vec<Source>, dispatch: Dispatch<Msg>, follows: bool) {
     if sources.is_empty() {
         return;
     }
@@ -105,7 +105,7 @@ async fn show(sources: Vec<Source>, dispatch: Dispatch, follows: bool) {
 pub(crate) struct Follower(Rc<Cell<bool>>);
 
 impl Follower {
-    pub(crate) fn new(dispatch: &Dispatch) -> Self {
+    pub(crate) fn new(dispatch: &Dispatch<Msg>) -> Self {
         let lives = Rc::new(Cell::new(true));
         spawn_local(follow(Rc::clone(&lives), dispatch.clone()));
         Self(lives)
@@ -118,7 +118,7 @@ impl Drop for Follower {
     }
 }
 
-async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch) {
+async fn follow(lives: Rc<Cell<bool>>, dispatch: Dispatch<Msg>) {
     let mut failures = 0;
     let mut is_first = true;
     while lives.get() {

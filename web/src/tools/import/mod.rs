@@ -6,18 +6,16 @@ mod js;
 mod panel;
 mod source;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use crate::screen::DroppedFile;
 use crate::single_file;
 use files::Follower;
 use std::cell::RefCell;
-use view::Effect;
 use view::msg::Msg;
-use view::store::Store;
-use view::tools::Content;
-use view::tools::PageFile;
-use view::words::Language;
+use view::tools::{Content, PageFile};
+use view::{Effect, Lab};
+use view_player::words::Language;
 use yew::Html;
 
 #[derive(Default)]
@@ -25,20 +23,20 @@ pub(super) struct Import {
     follower: RefCell<Option<Follower>>,
 }
 
-impl Tool for Import {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer(drawer) = slot else { return None };
+impl LabTool for Import {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Drawer(drawer) = slot else { return None };
         let Content::Import(view) = &*drawer.content else { return None };
         Some(panel::import_panel(view, language, dispatch))
     }
 
-    fn perform(&self, effect: &Effect, store: &Store, dispatch: &Dispatch) {
+    fn perform(&self, effect: &Effect, lab: &Lab, dispatch: &Dispatch<Msg>) {
         match effect {
             Effect::FollowLog(does) => {
                 _ = self.follower.replace(does.then(|| Follower::new(dispatch)))
             }
             Effect::SaveLog => {
-                let (Some(file), dispatch) = (PageFile::of_log(store), dispatch.clone()) else {
+                let (Some(file), dispatch) = (PageFile::of_log(lab), dispatch.clone()) else {
                     return;
                 };
                 single_file::save(&file, move || dispatch.emit(Msg::NotSaved));
@@ -47,7 +45,7 @@ impl Tool for Import {
         }
     }
 
-    fn open_files(&self, dropped: &[DroppedFile], dispatch: &Dispatch) {
+    fn open_files(&self, dropped: &[DroppedFile], dispatch: &Dispatch<Msg>) {
         files::open_dropped(dropped.to_vec(), dispatch);
     }
 }

@@ -6,16 +6,21 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use scenario::{rows, text};
 use view::msg::Msg;
-use view::panel::{LogFile, SkippedLinesView};
 use view::tools::{ClusterRow, ImportMsg, ImportView};
-use view::words::Language;
 use view::{DateOrder, Unit};
+use view_player::PlayerMsg;
+use view_player::panel::{LogFile, SkippedLinesView};
+use view_player::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-pub(crate) fn import_panel(view: &ImportView, language: Language, dispatch: &Dispatch) -> Html {
-    let show_first = Msg::ShowViolation(0);
+pub(crate) fn import_panel(
+    view: &ImportView,
+    language: Language,
+    dispatch: &Dispatch<Msg>,
+) -> Html {
+    let show_first = PlayerMsg::ShowViolation(0);
     html! {
         <>
             <div class="drawer-body trace">
@@ -43,7 +48,7 @@ pub(crate) fn import_panel(view: &ImportView, language: Language, dispatch: &Dis
     }
 }
 
-fn example(language: Language, dispatch: &Dispatch) -> Html {
+fn example(language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let open = Msg::Import(ImportMsg::Open(
         "example.log".to_owned(),
         include_str!("example.txt").to_owned(),
@@ -55,7 +60,7 @@ fn chooser(
     file: Option<&LogFile>,
     follows: Option<bool>,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let follow = follow_button(follows, language, dispatch);
     let dispatch = dispatch.clone();
@@ -86,7 +91,7 @@ fn chooser(
 }
 
 /// The button that reads on while the log grows; without a log that can be followed, one to choose it.
-fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch) -> Html {
+fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let hint = text!(language, "log-follow-hint");
     match follows {
         Some(is_on) => {
@@ -117,7 +122,7 @@ fn follow_button(follows: Option<bool>, language: Language, dispatch: &Dispatch)
 }
 
 /// The clusters of a file that tells of several, with what happened in each.
-fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html {
+fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let row = |(position, it): (usize, &ClusterRow)| {
         let onclick = on_click(dispatch, Msg::Import(ImportMsg::ShowCluster(position)));
         html! {
@@ -141,7 +146,7 @@ fn clusters(all: &[ClusterRow], language: Language, dispatch: &Dispatch) -> Html
 }
 
 /// A field for pasted lines.
-fn lines(language: Language, dispatch: &Dispatch) -> Html {
+fn lines(language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let dispatch = dispatch.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
@@ -165,7 +170,7 @@ fn lines(language: Language, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
+fn understood(file: &LogFile, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let count = |(name, count): &(&'static str, String)| {
         html! { <div key={*name}><dt>{ *name }</dt><dd key={count.clone()}>{ count }</dd></div> }
     };
@@ -221,7 +226,7 @@ fn understood(file: &LogFile, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// The unit of the file's times, to be set right if it was guessed wrongly.
-fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
+fn units(chosen: Unit, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let onchange = dispatch.reform(|event: Event| {
         let place = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
         let unit = usize::try_from(place).ok().and_then(|position| Unit::ALL.get(position));
@@ -237,7 +242,7 @@ fn units(chosen: Unit, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// The order of the file's numeric dates, to be set right if it was guessed wrongly.
-fn date_orders(chosen: DateOrder, language: Language, dispatch: &Dispatch) -> Html {
+fn date_orders(chosen: DateOrder, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let onchange = dispatch.reform(move |event: Event| {
         let name = event.target_unchecked_into::<HtmlSelectElement>().value();
         Msg::Import(ImportMsg::DateOrder(DateOrder::named(&name).unwrap_or(chosen)))

@@ -3,9 +3,9 @@
 use crate::dispatch::Dispatch;
 use crate::panel::button::on_click;
 use scenario::text;
-use view::choice::JumpTarget;
-use view::msg::Msg;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::choice::JumpTarget;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The buttons that go to the previous and the next election, commit and fault.
@@ -53,7 +53,7 @@ fn arrow(jump: JumpTarget, forward: bool, label: &'static str, dispatch: &Dispat
             class="plain arrow"
             aria-label={label}
             title={label}
-            onclick={on_click(dispatch, Msg::Jump(jump, forward))}
+            onclick={on_click(dispatch, PlayerMsg::Jump(jump, forward))}
         >
             <svg viewBox="0 0 8 10" aria-hidden="true"><path d={path} /></svg>
         </button>

@@ -3,29 +3,34 @@
 mod jumps;
 mod strip;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use crate::panel::button::sign_button;
 use scenario::text;
-use std::rc::Rc;
 use strip::Strip;
-use view::keys::ZOOM;
-use view::msg::Msg;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::keys::ZOOM;
+use view_player::words::Language;
 use yew::prelude::*;
 
 pub(super) struct Overview;
 
-impl Tool for Overview {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Overview(timeline, size) = slot else { return None };
+impl LabTool for Overview {
+    fn view(
+        &self,
+        slot: LabSlot,
+        language: Language,
+        dispatch: &Dispatch<view::msg::Msg>,
+    ) -> Option<Html> {
+        let LabSlot::Overview(timeline, size) = slot else { return None };
+        let dispatch = &dispatch.player();
         Some(html! {
             <div class="reach">
                 { jumps::jumps(language, dispatch) }
-                { sign_button("icon", text!(language, "zoom-out"), "−", Msg::Zoom(ZOOM), dispatch) }
-                { sign_button("icon", text!(language, "zoom-in"), "+", Msg::Zoom(1.0 / ZOOM), dispatch) }
-                { sign_button("icon", text!(language, "zoom-fit"), "↔", Msg::Fit, dispatch) }
-                <Strip timeline={Rc::clone(timeline)} {size} {language} dispatch={dispatch.clone()} />
+                { sign_button("icon", text!(language, "zoom-out"), "−", PlayerMsg::Zoom(ZOOM), dispatch) }
+                { sign_button("icon", text!(language, "zoom-in"), "+", PlayerMsg::Zoom(1.0 / ZOOM), dispatch) }
+                { sign_button("icon", text!(language, "zoom-fit"), "↔", PlayerMsg::Fit, dispatch) }
+                <Strip timeline={timeline.clone()} {size} {language} dispatch={dispatch.clone()} />
             </div>
         })
     }

@@ -7,12 +7,10 @@ use crate::panel::timeline::{NOW, OVERVIEW};
 use litemap::LiteMap;
 use scenario::text;
 use std::fmt::Write as _;
-use std::rc::Rc;
-use view::choice::DialogKind;
-use view::geometry::{OverviewLayout, Point, Round, Size, text_width, translate};
-use view::msg::Msg;
-use view::panel::{Lane, TimelinePanel};
-use view::words::Language;
+use view_player::geometry::{OverviewLayout, Point, Round, Size, text_width, translate};
+use view_player::panel::{Lane, TimelinePanel};
+use view_player::words::Language;
+use view_player::{LabRequest, PlayerMsg, Shared};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -22,7 +20,7 @@ const NAME_SIZE: f64 = 12.0;
 
 #[derive(Properties)]
 pub(super) struct Props {
-    pub(super) timeline: Rc<TimelinePanel>,
+    pub(super) timeline: Shared<TimelinePanel>,
     pub(super) size: Size,
     pub(super) language: Language,
     pub(super) dispatch: Dispatch,
@@ -40,7 +38,7 @@ impl PartialEq for Props {
 /// The strip. Its frame is the window, and can be dragged; beside it a click moves it there.
 #[component]
 pub(super) fn Strip(Props { timeline, size, language, dispatch }: &Props) -> Html {
-    let overview = &timeline.overview;
+    let Some(overview) = &timeline.overview else { return Html::default() };
     let layout = OverviewLayout::of(overview.lanes.len(), overview.to, *size);
     let strip = use_node_ref();
     let from = layout.x(overview.window.0);
@@ -144,8 +142,8 @@ fn branch_lane(
     });
 
     let id = lane.id;
-    let onkeydown = on_key_press(dispatch, Msg::SwitchBranch(id));
-    let onclick = on_click(dispatch, Msg::SwitchBranch(id));
+    let onkeydown = on_key_press(dispatch, PlayerMsg::SwitchBranch(id));
+    let onclick = on_click(dispatch, PlayerMsg::SwitchBranch(id));
     let can_switch = !lane.is_current;
     let lane_class = classes!("lane", lane.is_current.then_some("is-current"));
 
@@ -158,7 +156,7 @@ fn branch_lane(
             aria-label={lane.name.clone()}
             {onclick}
             {onkeydown}
-            ondblclick={on_click(dispatch, Msg::OpenDialog(DialogKind::Branches))}
+            ondblclick={on_click(dispatch, PlayerMsg::Lab(LabRequest::OpenBranches))}
         >
             <title>{ &lane.name }</title>
             { for fork }
@@ -199,7 +197,7 @@ fn press(strip: &NodeRef, layout: OverviewLayout, dispatch: &Dispatch) -> Callba
         if target.closest(".frame").ok().flatten().is_none() {
             let drawn = strip.get_bounding_client_rect();
             let fraction = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
-            dispatch.emit(Msg::Center(layout.time(fraction)));
+            dispatch.emit(PlayerMsg::Center(layout.time(fraction)));
         }
     })
 }
@@ -207,7 +205,7 @@ fn press(strip: &NodeRef, layout: OverviewLayout, dispatch: &Dispatch) -> Callba
 fn drag(
     strip: &NodeRef,
     layout: OverviewLayout,
-    overview: &view::panel::Overview,
+    overview: &view_player::panel::Overview,
     dispatch: &Dispatch,
 ) -> Callback<PointerEvent> {
     let strip = strip.clone();
@@ -219,7 +217,7 @@ fn drag(
         {
             let fraction =
                 f64::from(event.movement_x()) / strip.get_bounding_client_rect().width().max(1.0);
-            dispatch.emit(Msg::Pan(fraction * layout.length() / shown));
+            dispatch.emit(PlayerMsg::Pan(fraction * layout.length() / shown));
         }
     })
 }

@@ -6,10 +6,11 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click};
 use crate::ports;
 use scenario::text;
-use view::choice::DialogKind;
+use view::DialogKind;
 use view::msg::Msg;
 use view::tools::{ScenarioMsg, ScenarioView, State, VerdictView};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 use web_sys::{DragEvent, HtmlInputElement};
 use yew::prelude::*;
 
@@ -17,7 +18,7 @@ use yew::prelude::*;
 pub(super) struct Props {
     pub(super) view: ScenarioView,
     pub(super) language: Language,
-    pub(super) dispatch: Dispatch,
+    pub(super) dispatch: Dispatch<Msg>,
 }
 
 #[component]
@@ -114,7 +115,7 @@ pub(super) fn Editor(props: &Props) -> Html {
 }
 
 /// The handler of the field's input.
-fn input(dispatch: &Dispatch) -> Callback<Input> {
+fn input(dispatch: &Dispatch<Msg>) -> Callback<Input> {
     let send = dispatch.clone();
     Callback::from(move |input| match input {
         Input::Edit(text) => send.emit(Msg::Scenario(ScenarioMsg::Edit(text))),
@@ -162,7 +163,7 @@ fn problem(
     index: usize,
     handle: &Handle,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let location = text!(language, "error-at", line = it.line, column = it.column);
     let line = it.line;
@@ -187,7 +188,7 @@ fn problem(
     }
 }
 
-fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Html {
+fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let verdict = |it: &VerdictView| {
         let at = it.at;
         let (sign, class) = match it.state {
@@ -199,7 +200,7 @@ fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Htm
             <li key={format!("{} {}", it.expected, it.text)} {class}>
                 <b aria-hidden="true">{ sign }</b>
                 <code translate="no">{ &it.expected }</code>
-                <button class="link" onclick={on_click(dispatch, Msg::Seek(at))}>
+                <button class="link" onclick={on_click(dispatch, PlayerMsg::Seek(at))}>
                     { &it.text }
                 </button>
             </li>
@@ -212,7 +213,7 @@ fn verdicts(all: &[VerdictView], language: Language, dispatch: &Dispatch) -> Htm
     }
 }
 
-pub(crate) fn open_file(language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn open_file(language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let dispatch = dispatch.clone();
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
@@ -231,7 +232,7 @@ pub(crate) fn open_file(language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// Reads a file into the editor.
-fn read(file: &web_sys::File, dispatch: &Dispatch) {
+fn read(file: &web_sys::File, dispatch: &Dispatch<Msg>) {
     let dispatch = dispatch.clone();
     ports::read(file, move |bytes| dispatch.emit(Msg::Scenario(ScenarioMsg::File(bytes))));
 }

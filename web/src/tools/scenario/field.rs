@@ -5,7 +5,7 @@ use scenario::text;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::words::Language;
+use view_player::words::Language;
 use wasm_bindgen::prelude::*;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::platform::spawn_local;

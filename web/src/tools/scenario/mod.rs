@@ -4,18 +4,19 @@ pub(super) mod editor;
 mod field;
 pub(super) mod task;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use editor::Editor;
+use view::msg::Msg;
 use view::tools::Content;
-use view::words::Language;
+use view_player::words::Language;
 use yew::{Html, html};
 
 pub(super) struct Scenario;
 
-impl Tool for Scenario {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer(drawer) = slot else { return None };
+impl LabTool for Scenario {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Drawer(drawer) = slot else { return None };
         let Content::Scenario(view) = &*drawer.content else { return None };
         Some(html! {
             <Editor

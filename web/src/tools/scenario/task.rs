@@ -3,7 +3,7 @@
 use crate::task::figure::{panel, stage, use_task};
 use scenario::text;
 use view::tools::TaskPreview;
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

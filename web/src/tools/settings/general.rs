@@ -9,7 +9,7 @@ use scenario::{rows, text};
 use sim::{Setting, SettingValue};
 use view::msg::Msg;
 use view::tools::{GroupView, RowView, SettingsMsg, SettingsView, SitesView};
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub(crate) fn settings(
     view: &SettingsView,
     sites: &SitesView,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let changed = view.changed.clone().unwrap_or_else(|| text!(language, "changed", count = 0));
     let needs_new_run = !view.pending.is_empty();
@@ -59,14 +59,14 @@ fn action(
     label: &'static str,
     msg: Msg,
     is_enabled: bool,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     html! {
         <button {class} disabled={!is_enabled} onclick={on_click(dispatch, msg)}>{ label }</button>
     }
 }
 
-fn group(group: &GroupView, language: Language, dispatch: &Dispatch) -> Html {
+fn group(group: &GroupView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     html! {
         <section class="settings">
             <h3>{ group.name }</h3>
@@ -75,7 +75,7 @@ fn group(group: &GroupView, language: Language, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
+fn row(row: &RowView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let class = classes!(
         "setting",
         row.previous.as_ref().map(|_| "is-changed"),
@@ -117,7 +117,7 @@ fn row(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
 }
 
 /// The possible values, or the button that resets a changed setting. Beside the control, that button would move it.
-fn bounds_or_reset(row: &RowView, dispatch: &Dispatch) -> Html {
+fn bounds_or_reset(row: &RowView, dispatch: &Dispatch<Msg>) -> Html {
     let (Some(setting), Some((value, label))) = (row.setting, row.previous.clone()) else {
         return html! { <code key="bounds" translate="no">{ &row.bounds }</code> };
     };
@@ -126,7 +126,7 @@ fn bounds_or_reset(row: &RowView, dispatch: &Dispatch) -> Html {
 }
 
 /// The control for a setting, by its type.
-fn control(row: &RowView, language: Language, dispatch: &Dispatch) -> Html {
+fn control(row: &RowView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     match (row.setting, row.value) {
         (Some(setting), SettingValue::Switch(on)) => {
             let onclick = on_click(
@@ -171,7 +171,7 @@ fn step(
     to: Option<u32>,
     sign: &'static str,
     label: &'static str,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let to = to.map(SettingValue::Number).filter(|value| setting.check(*value).is_ok());
     let onclick = to.map(|to| on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, to))));
@@ -183,7 +183,7 @@ fn step(
 }
 
 /// A value as a scenario says it.
-fn field(row: &RowView, dispatch: &Dispatch) -> Html {
+fn field(row: &RowView, dispatch: &Dispatch<Msg>) -> Html {
     let setting = row.setting;
     let onchange = dispatch.reform(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();

@@ -7,17 +7,18 @@ mod rules;
 mod sites;
 mod switch;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
+use view::msg::Msg;
 use view::tools::Content;
-use view::words::Language;
+use view_player::words::Language;
 use yew::Html;
 
 pub(super) struct Settings;
 
-impl Tool for Settings {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer(drawer) = slot else { return None };
+impl LabTool for Settings {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Drawer(drawer) = slot else { return None };
         match &*drawer.content {
             Content::Settings(view, sites) => {
                 Some(general::settings(view, sites, language, dispatch))

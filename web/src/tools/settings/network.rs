@@ -6,13 +6,14 @@ use crate::panel::button::{choice, on_click};
 use crate::panel::shape;
 use scenario::{print_value, rows, text};
 use sim::{LinkAction, SettingValue};
-use view::drawing::icons;
 use view::msg::Msg;
-use view::panel::FaultMark;
 use view::tools::{
     LinkCell, LinkSettingView, LinkSettingsView, NetworkView, RandomFaultsView, SettingsMsg,
 };
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::drawing::icons;
+use view_player::panel::FaultMark;
+use view_player::words::Language;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
@@ -21,8 +22,8 @@ use yew::prelude::*;
 const MAX_WITH_VALUES: usize = 7;
 
 /// The matrix, the selected link, and the button that heals all.
-pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatch) -> Html {
-    let heal = on_click(dispatch, Msg::Act(LinkAction::Heal().into()));
+pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
+    let heal = on_click(dispatch, PlayerMsg::Act(LinkAction::Heal().into()));
     let count = view.servers.len();
     let class = classes!("matrix", (MAX_WITH_VALUES < count).then_some("is-small"));
     let heads = view.servers.iter().map(|id| html! { <th scope="col">{ id.to_string() }</th> });
@@ -57,7 +58,7 @@ pub(crate) fn network(view: &NetworkView, language: Language, dispatch: &Dispatc
 }
 
 /// The controls of random faults: their switch, their rate and their kinds.
-fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatch) -> Html {
+fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let send = |msg: &Msg| on_click(dispatch, msg.clone());
     let kind = |(name, msg, is_on): &(&'static str, Msg, bool)| {
         html! {
@@ -105,7 +106,7 @@ fn random_faults(view: &RandomFaultsView, language: Language, dispatch: &Dispatc
     }
 }
 
-fn cell(cell: Option<&LinkCell>, dispatch: &Dispatch) -> Html {
+fn cell(cell: Option<&LinkCell>, dispatch: &Dispatch<Msg>) -> Html {
     let Some(cell) = cell else { return html! { <td class="is-self" /> } };
     let (from, to) = cell.link;
     let class = classes!(
@@ -133,7 +134,11 @@ fn cell(cell: Option<&LinkCell>, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn link_settings(link_view: &LinkSettingsView, language: Language, dispatch: &Dispatch) -> Html {
+fn link_settings(
+    link_view: &LinkSettingsView,
+    language: Language,
+    dispatch: &Dispatch<Msg>,
+) -> Html {
     let send = |msg: &Msg| on_click(dispatch, msg.clone());
     let same = link_view.copy_targets.iter().map(|(label, msg)| {
         html! { <button key={label.clone()} class="small" onclick={send(msg)}>{ label }</button> }
@@ -151,7 +156,7 @@ fn link_settings(link_view: &LinkSettingsView, language: Language, dispatch: &Di
     }
 }
 
-fn link_setting(view: &LinkSettingView, language: Language, dispatch: &Dispatch) -> Html {
+fn link_setting(view: &LinkSettingView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let setting = view.setting;
     let links = view.links;
     let class = classes!(

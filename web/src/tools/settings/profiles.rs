@@ -6,14 +6,14 @@ use crate::panel::button::on_click;
 use scenario::{KnownSetting, Profile, etcd_differences, rows, text};
 use view::msg::Msg;
 use view::tools::SettingsMsg;
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// A button for each system, and the facts about the chosen one.
 pub(super) fn profiles(
     chosen: Option<&'static Profile>,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let is_scaled = chosen.is_some_and(|profile| profile.time_scale > 1);
     let button = |real: &'static Profile| {
@@ -47,12 +47,12 @@ pub(super) fn profiles(
     }
 }
 
-fn choose(profile: &'static Profile, dispatch: &Dispatch) -> Callback<MouseEvent> {
+fn choose(profile: &'static Profile, dispatch: &Dispatch<Msg>) -> Callback<MouseEvent> {
     on_click(dispatch, Msg::Settings(SettingsMsg::ApplyProfile(profile)))
 }
 
 /// The switch between a system's scaled and real times.
-fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch) -> Html {
+fn real_times(profile: &'static Profile, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let Some(scaled) = profile.scaled() else { return Html::default() };
     let is_real = profile.time_scale == 1;
     let other = if is_real { scaled } else { profile.real() };

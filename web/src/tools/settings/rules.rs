@@ -7,17 +7,18 @@ use crate::panel::term_class;
 use crate::site::mistake_link;
 use crate::tools::compare::panel::{choosing, compare_button};
 use scenario::{rows, text};
-use view::choice::RuleFilter;
 use view::msg::Msg;
-use view::sources::cited;
 use view::tools::{
     ChapterView, FindMsg, MistakeView, RuleRow, RulesView, Runs, SettingsMsg, SubjectView,
 };
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::choice::RuleFilter;
+use view_player::sources::cited;
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let explained = view.explained(language);
     let oninput = dispatch.reform(|event: InputEvent| {
         let words = event.target_unchecked_into::<HtmlInputElement>().value();
@@ -89,7 +90,7 @@ pub(crate) fn rules(view: &RulesView, language: Language, dispatch: &Dispatch) -
 }
 
 /// Runs that show something which is no rule.
-fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
+fn runs((title, hint, runs): &Runs, dispatch: &Dispatch<Msg>) -> Html {
     let run = |(name, title): &(&'static str, &'static str)| {
         let name = *name;
         let title = *title;
@@ -108,12 +109,12 @@ fn runs((title, hint, runs): &Runs, dispatch: &Dispatch) -> Html {
 fn reset_settings(
     setting: &'static sim::Setting,
     none: sim::SettingValue,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Callback<MouseEvent> {
     on_click(dispatch, Msg::Settings(SettingsMsg::Set(setting, none)))
 }
 
-fn subject(view: &SubjectView, language: Language, dispatch: &Dispatch) -> Html {
+fn subject(view: &SubjectView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     html! {
         <section class="subject" key={view.name}>
             <h3>{ view.name }</h3>
@@ -122,7 +123,7 @@ fn subject(view: &SubjectView, language: Language, dispatch: &Dispatch) -> Html 
     }
 }
 
-fn mistake(view: &MistakeView, language: Language, dispatch: &Dispatch) -> Html {
+fn mistake(view: &MistakeView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let id = view.rule.id();
     let fold = on_click(dispatch, Msg::Settings(SettingsMsg::ToggleRules(id)));
     let is_off = view.row.as_ref().is_some_and(|row| row.is_off);
@@ -141,7 +142,7 @@ fn mistake(view: &MistakeView, language: Language, dispatch: &Dispatch) -> Html 
     }
 }
 
-fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html {
+fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let section = view.section;
     let fold = on_click(dispatch, Msg::Settings(SettingsMsg::ToggleRules(section)));
     html! {
@@ -159,11 +160,11 @@ fn chapter(view: &ChapterView, language: Language, dispatch: &Dispatch) -> Html 
     }
 }
 
-fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch) -> Html {
+fn rule(row: &RuleRow, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let rule = row.rule;
     let last = |(record, text, term): &(u64, String, raft::Term)| {
         let record = *record;
-        let onclick = on_click(dispatch, Msg::SeekRecord(record));
+        let onclick = on_click(dispatch, PlayerMsg::SeekRecord(record));
         html! {
             <button key={text.clone()} class={classes!("link", term_class(*term))} {onclick}>
                 { text }

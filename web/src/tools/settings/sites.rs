@@ -5,12 +5,12 @@ use crate::panel::button::{button, on_click, sign_button};
 use scenario::{rows, text};
 use view::msg::Msg;
 use view::tools::{LAYOUTS, SiteInput, SitesMsg, SitesView};
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The layouts, and the fields of the sites if there are any.
-pub(super) fn sites(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn sites(view: &SitesView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let layouts = LAYOUTS.iter().enumerate().map(|(position, layout)| {
         let is_on = view.layout == Some(position);
         html! {
@@ -35,7 +35,7 @@ pub(super) fn sites(view: &SitesView, language: Language, dispatch: &Dispatch) -
     }
 }
 
-fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
+fn fields(view: &SitesView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let site = |(position, [name, size]): (usize, &[SiteInput; 2])| {
         let remove = Msg::Sites(SitesMsg::Remove(position));
         html! {
@@ -80,7 +80,7 @@ fn fields(view: &SitesView, language: Language, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn input(input: &SiteInput, class: &'static str, dispatch: &Dispatch) -> Html {
+fn input(input: &SiteInput, class: &'static str, dispatch: &Dispatch<Msg>) -> Html {
     let field = input.field;
     let onchange = dispatch.reform(move |event: Event| {
         let typed = event.target_unchecked_into::<HtmlInputElement>().value();

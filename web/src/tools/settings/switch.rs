@@ -1,7 +1,7 @@
 //! The control of a setting that is on or off.
 
 use scenario::text;
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 pub(crate) fn switch(

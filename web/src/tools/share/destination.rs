@@ -10,10 +10,10 @@ use crate::panel::select::select;
 use crate::{ports, single_file, site};
 use scenario::{rows, text};
 use std::rc::Rc;
-use view::choice::Theme;
 use view::msg::Msg;
 use view::tools::{Destination, ShareMsg, ShareView};
-use view::words::Language;
+use view_player::choice::Theme;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The parts of a destination's row in the language files.
@@ -26,7 +26,7 @@ pub(super) fn destination(
     pictures: &Rc<Pictures>,
     has_user_code: bool,
     language: Language,
-    dispatch: &Dispatch,
+    dispatch: &Dispatch<Msg>,
 ) -> Html {
     let output = Output { view, pictures, language, dispatch };
     let controls = match view.destination {
@@ -55,7 +55,7 @@ fn part(destination: Destination, position: usize, language: Language) -> &'stat
 }
 
 /// The destinations as radio buttons, and for a phone as a menu.
-fn list(view: &ShareView, language: Language, dispatch: &Dispatch) -> Html {
+fn list(view: &ShareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let msg = |destination| Msg::Share(ShareMsg::Destination(destination));
     let radio = |&destination: &Destination| {
         html! {
@@ -90,7 +90,7 @@ struct Output<'a> {
     view: &'a ShareView,
     pictures: &'a Rc<Pictures>,
     language: Language,
-    dispatch: &'a Dispatch,
+    dispatch: &'a Dispatch<Msg>,
 }
 
 impl Output<'_> {

@@ -10,10 +10,10 @@ use crate::panel::button::choice;
 use crate::tools::scenario::task::Task;
 use scenario::{rows, text};
 use std::rc::Rc;
-use view::choice::Panel;
 use view::msg::Msg;
-use view::tools::{FigureKind, ShareMsg, ShareView, ToolModel};
-use view::words::Language;
+use view::tools::{FigureKind, ShareMsg, ShareView};
+use view_player::choice::Panel;
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -22,12 +22,12 @@ const MAX_TITLE_LENGTH: &str = "120";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub(super) view: ToolModel<ShareView>,
+    pub(super) view: Rc<ShareView>,
     pub(super) pictures: Rc<Pictures>,
     /// True if user code runs, for which the offline page has no engine.
     pub(super) has_user_code: bool,
     pub(super) language: Language,
-    pub(super) dispatch: Dispatch,
+    pub(super) dispatch: Dispatch<Msg>,
 }
 
 #[component]
@@ -58,7 +58,7 @@ pub(super) fn ShareDialog(props: &Props) -> Html {
     }
 }
 
-fn title(view: &ShareView, language: Language, dispatch: &Dispatch) -> Html {
+fn title(view: &ShareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let title = view.figure.title.clone();
     let Some(typed) = view.typed_title.clone() else {
         return html! { <p class="share-title">{ title }</p> };
@@ -81,7 +81,7 @@ fn title(view: &ShareView, language: Language, dispatch: &Dispatch) -> Html {
     }
 }
 
-fn panels(view: &ShareView, language: Language, dispatch: &Dispatch) -> Html {
+fn panels(view: &ShareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let chip = |&panel: &Panel| {
         let label = match panel {
             Panel::Stage => text!(language, "share-simple"),

@@ -2,7 +2,7 @@
 
 use crate::ports;
 use scenario::text;
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@ use scenario::text;
 use std::cell::Cell;
 use std::rc::Rc;
 use std::time::Duration;
-use view::words::Language;
+use view_player::words::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::platform::time::sleep;
 use yew::prelude::*;

@@ -6,14 +6,14 @@ use crate::panel::button::{button, choice};
 use crate::ports;
 use scenario::text;
 use view::msg::Msg;
-use view::tools::{ShareMsg, ShareView, StoryMsg};
-use view::words::Language;
+use view::tools::{ShareMsg, ShareView, WalkthroughMsg};
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// The longest link that common chat services accept.
 const MAX_LINK_LENGTH: usize = 2_000;
 
-pub(super) fn link(view: &ShareView, language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn link(view: &ShareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let exports = &view.exports;
     let label = text!(language, "link");
     let length = exports.url.len();
@@ -52,7 +52,7 @@ pub(super) fn link(view: &ShareView, language: Language, dispatch: &Dispatch) ->
 }
 
 /// The moment and the screen at which the link to a lesson opens.
-fn opening_choices(view: &ShareView, language: Language, dispatch: &Dispatch) -> Html {
+fn opening_choices(view: &ShareView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let option = |label, is_on, msg| choice("", label, is_on, Msg::Share(msg), dispatch);
     html! {
         <>
@@ -73,9 +73,9 @@ fn opening_choices(view: &ShareView, language: Language, dispatch: &Dispatch) ->
 }
 
 /// The story that a recipient is offered.
-fn walkthrough(language: Language, dispatch: &Dispatch) -> Html {
-    let watch = Msg::Story(StoryMsg::Watch(!ports::prefers_reduced_motion()));
-    let edit = Msg::Story(StoryMsg::TurnIntoNotes);
+fn walkthrough(language: Language, dispatch: &Dispatch<Msg>) -> Html {
+    let watch = Msg::Walkthrough(WalkthroughMsg::Watch(!ports::prefers_reduced_motion()));
+    let edit = Msg::Walkthrough(WalkthroughMsg::TurnIntoNotes);
     html! {
         <div class="share-story">
             { button("link", text!(language, "watch"), watch, dispatch) }

@@ -10,16 +10,16 @@ mod png;
 mod preview;
 mod range;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use dialog::ShareDialog;
 use pictures::Pictures;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::Page;
-use view::store::Store;
+use view::msg::Msg;
 use view::tools::Dialog;
-use view::words::Language;
+use view::{Lab, Page};
+use view_player::words::Language;
 use yew::{Html, html};
 
 #[derive(Default)]
@@ -28,9 +28,9 @@ pub(super) struct Share {
     pictures: RefCell<Option<Rc<Pictures>>>,
 }
 
-impl Tool for Share {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Dialog(Dialog::Share(view), context) = slot else { return None };
+impl LabTool for Share {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Dialog(Dialog::Share(view), context) = slot else { return None };
         Some(html! {
             <ShareDialog
                 view={view.clone()}
@@ -42,7 +42,7 @@ impl Tool for Share {
         })
     }
 
-    fn prepare(&self, page: &Page, store: &Store) {
+    fn prepare(&self, page: &Page, lab: &Lab) {
         let mut pictures = self.pictures.borrow_mut();
         let Some(Dialog::Share(view)) = page.dialog.as_deref() else {
             *pictures = None;
@@ -51,7 +51,7 @@ impl Tool for Share {
 
         let key = pictures::Key::of(view, page);
         if pictures.as_ref().is_none_or(|drawn| drawn.key != key) {
-            *pictures = Some(Rc::new(Pictures::new(key, store)));
+            *pictures = Some(Rc::new(Pictures::new(key, lab)));
         }
     }
 }

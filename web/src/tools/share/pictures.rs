@@ -2,16 +2,15 @@
 
 use render_picture::{Captions, FigurePictures, Frames, plot_file};
 use std::rc::Rc;
-use view::Page;
-use view::choice::Theme;
-use view::store::Store;
 use view::tools::failover::Report;
-use view::tools::{Content, Figure, FigureKind, ShareView};
+use view::tools::{Content, FigureKind, ShareView, SharedFigure};
+use view::{Lab, Page};
+use view_player::choice::Theme;
 
 /// The values on which the pictures depend.
 #[derive(PartialEq)]
 pub(super) struct Key {
-    figure: Figure,
+    figure: SharedFigure,
     theme: Theme,
     captions: Captions,
     /// The report of a plot, as far as it has been computed.
@@ -53,10 +52,16 @@ impl PartialEq for Pictures {
 }
 
 impl Pictures {
-    pub(super) fn new(key: Key, store: &Store) -> Self {
-        let figure = FigurePictures::new(&key.figure, store, key.theme, key.captions);
+    pub(super) fn new(key: Key, lab: &Lab) -> Self {
+        let figure = FigurePictures::new(
+            &key.figure.panels,
+            key.figure.range(),
+            key.theme,
+            key.captions,
+            |panels| key.figure.open(lab, panels),
+        );
         let still = match &key.report {
-            Some(report) => plot_file(report, key.theme, store.language()),
+            Some(report) => plot_file(report, key.theme, lab.player().language),
             None => figure.still(),
         };
         Self { key, still, figure }

@@ -2,7 +2,7 @@
 
 use crate::ports;
 use scenario::text;
-use view::words::Language;
+use view_player::words::Language;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -4,7 +4,7 @@ use super::pictures::Pictures;
 use crate::ports;
 use scenario::text;
 use std::rc::Rc;
-use view::words::Language;
+use view_player::words::Language;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]

@@ -6,10 +6,10 @@ use crate::panel::timeline::kind_class;
 use scenario::text;
 use sim::Time;
 use std::ops::RangeInclusive;
-use view::geometry::{Round, text_width};
 use view::msg::Msg;
 use view::tools::{Leadership, RangeView, ShareMsg};
-use view::words::Language;
+use view_player::geometry::{Round, text_width};
+use view_player::words::Language;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ const LABELLED_WIDTH: f64 = 560.0;
 const MARKER_WIDTH: f64 = 16.0;
 const NAMED_SHARE: f64 = 0.1;
 
-pub(super) fn range(view: &RangeView, language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn range(view: &RangeView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let band = Band(view);
     let [from_clock, until_clock] = &view.clocks;
     let from_label = text!(language, "animation-from");
@@ -108,7 +108,12 @@ struct Slider<'a> {
 }
 
 impl Slider<'_> {
-    fn draw(&self, view: &RangeView, limits: RangeInclusive<Time>, dispatch: &Dispatch) -> Html {
+    fn draw(
+        &self,
+        view: &RangeView,
+        limits: RangeInclusive<Time>,
+        dispatch: &Dispatch<Msg>,
+    ) -> Html {
         let step = view.step.0;
         let msg = self.msg;
         let oninput = dispatch.reform(move |event: InputEvent| {

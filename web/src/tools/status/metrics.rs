@@ -4,16 +4,17 @@ use crate::dispatch::Dispatch;
 use crate::panel::term_class;
 use scenario::text;
 use sim::Duration;
-use view::geometry::plot::HEIGHT;
-use view::geometry::{Round, plot};
 use view::msg::Msg;
 use view::tools::{MetricsView, Plot, Series};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::geometry::plot::HEIGHT;
+use view_player::geometry::{Round, plot};
+use view_player::words::Language;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// All plots, with the same bars; pressing one goes to its moment.
-pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let [bar, from, to] = &view.labels;
     let first = view.from;
     let length = view.to.since(view.from).0.max(1);
@@ -21,7 +22,7 @@ pub(crate) fn metrics(view: &MetricsView, language: Language, dispatch: &Dispatc
         let drawn: Element = event.target_unchecked_into();
         let drawn = drawn.get_bounding_client_rect();
         let fraction = (f64::from(event.client_x()) - drawn.left()) / drawn.width().max(1.0);
-        Msg::Seek(first + Duration((length as f64 * fraction.clamp(0.0, 1.0)) as u64))
+        PlayerMsg::Seek(first + Duration((length as f64 * fraction.clamp(0.0, 1.0)) as u64))
     });
     let in_bars = |micros: u64| micros as f64 / view.bar.0 as f64;
     let drawn = Drawn { width: in_bars(length), now: in_bars(view.now.since(view.from).0), seek };

@@ -3,17 +3,18 @@
 mod metrics;
 mod servers;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
+use view::msg::Msg;
 use view::tools::Content;
-use view::words::Language;
+use view_player::words::Language;
 use yew::Html;
 
 pub(super) struct Status;
 
-impl Tool for Status {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Drawer(drawer) = slot else { return None };
+impl LabTool for Status {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Drawer(drawer) = slot else { return None };
         let Content::Status(Some(view)) = &*drawer.content else { return None };
         Some(servers::status(view, language, dispatch))
     }

@@ -9,11 +9,12 @@ use scenario::typography::colon;
 use scenario::{GlossaryTerm, rows, text};
 use view::msg::Msg;
 use view::tools::StatusView;
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::words::Language;
 use yew::prelude::*;
 
 /// A chip for each server; below, the status of the chosen one.
-pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch) -> Html {
+pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let chip = |(id, _, term): &(_, _, _)| {
         let id: raft::NodeId = *id;
         let is_chosen = id == view.chosen;
@@ -24,7 +25,7 @@ pub(crate) fn status(view: &StatusView, language: Language, dispatch: &Dispatch)
                 class={chip_class}
                 role="radio"
                 aria-checked={is_chosen.to_string()}
-                onclick={on_click(dispatch, Msg::Select(id))}
+                onclick={on_click(dispatch, PlayerMsg::Select(id))}
             >
                 { id.to_string() }
             </button>

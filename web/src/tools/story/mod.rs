@@ -4,7 +4,7 @@ mod rows;
 
 use super::tool::{Slot, Tool};
 use crate::dispatch::Dispatch;
-use view::words::Language;
+use view_player::words::Language;
 use yew::Html;
 
 pub(super) struct Story;

@@ -5,10 +5,9 @@ use crate::panel::button::{button, on_click};
 use crate::panel::term_class;
 use crate::panel::why::reason::paragraph;
 use scenario::text;
-use view::msg::Msg;
-use view::tools::{StoryMsg, StoryRow, StoryView};
-use view::words::Language;
-use view::{RowReason, RowStep};
+use view_player::tools::{StoryMsg, StoryRow, StoryView};
+use view_player::words::Language;
+use view_player::{PlayerMsg, RowReason, RowStep};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -28,7 +27,7 @@ pub(super) fn draw(
         let list: Element = event.target_unchecked_into();
         let rest = list.scroll_height() - list.scroll_top() - list.client_height();
         if has_earlier && rest < NEAR_END {
-            sender.emit(Msg::Story(StoryMsg::ShowEarlier));
+            sender.emit(PlayerMsg::Story(StoryMsg::ShowEarlier));
         }
     };
 
@@ -38,7 +37,7 @@ pub(super) fn draw(
             if let Some(limit) = &story.limit { <p class="hint">{ limit }</p> }
             <ol>{ for story.rows.iter().map(|it| row(it, language, dispatch)) }</ol>
             if has_earlier {
-                { button("plain go", text!(language, "story-earlier"), Msg::Story(StoryMsg::ShowEarlier), dispatch) }
+                { button("plain go", text!(language, "story-earlier"), PlayerMsg::Story(StoryMsg::ShowEarlier), dispatch) }
             }
         </div>
     }
@@ -62,7 +61,7 @@ fn row(row: &StoryRow, language: Language, dispatch: &Dispatch) -> Html {
             <button
                 class="earlier"
                 aria-expanded={is_open.to_string()}
-                onclick={on_click(dispatch, Msg::Story(toggle))}
+                onclick={on_click(dispatch, PlayerMsg::Story(toggle))}
             >
                 <time translate="no">{ &row.time }</time>
                 <span>
@@ -82,13 +81,13 @@ fn reason(
     language: Language,
     dispatch: &Dispatch,
 ) -> Html {
-    let go = Msg::Story(StoryMsg::Seek(reason.record));
+    let go = PlayerMsg::Story(StoryMsg::Seek(reason.record));
     html! {
         <div class="story-reason">
             { for reason.paragraphs.iter().map(|(text, rule)| paragraph(text, *rule, language, dispatch)) }
             { button("plain go", text!(language, "story-go"), go, dispatch) }
             if let Some(record) = handler {
-                { button("plain go", text!(language, "story-handler"), Msg::Story(StoryMsg::ShowHandler(record)), dispatch) }
+                { button("plain go", text!(language, "story-handler"), PlayerMsg::Story(StoryMsg::ShowHandler(record)), dispatch) }
             }
             if reason.has_more {
                 { paragraph(text!(language, "story-omitted"), None, language, dispatch) }
@@ -101,7 +100,7 @@ fn reason(
 /// An event within a row. The chosen one is that of Show the algorithm.
 fn step(step: &RowStep, is_chosen: bool, dispatch: &Dispatch) -> Html {
     html! {
-        <button class="earlier" aria-current={is_chosen.then_some("step")} onclick={on_click(dispatch, Msg::Story(StoryMsg::Seek(step.record)))}>
+        <button class="earlier" aria-current={is_chosen.then_some("step")} onclick={on_click(dispatch, PlayerMsg::Story(StoryMsg::Seek(step.record)))}>
             <time translate="no">{ &step.time }</time>
             <span>{ &step.sentence }</span>
         </button>

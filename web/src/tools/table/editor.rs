@@ -14,7 +14,7 @@ use sim::{InitialLogs, InitialRow};
 use std::rc::Rc;
 use view::msg::Msg;
 use view::tools::{Claim, EditorRow, EditorView, PRESETS, TableMsg};
-use view::words::Language;
+use view_player::words::Language;
 use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ use yew::prelude::*;
 pub(crate) struct LogEditor {
     pub(crate) view: Rc<EditorView>,
     pub(crate) language: Language,
-    pub(crate) dispatch: Dispatch,
+    pub(crate) dispatch: Dispatch<Msg>,
 }
 
 impl Drawing for LogEditor {

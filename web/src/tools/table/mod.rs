@@ -3,18 +3,19 @@
 mod editor;
 mod selection;
 
-use super::tool::{Slot, Tool};
+use super::lab_tool::{LabSlot, LabTool};
 use crate::dispatch::Dispatch;
 use crate::panel::drawing::drawn;
 use std::rc::Rc;
-use view::words::Language;
+use view::msg::Msg;
+use view_player::words::Language;
 use yew::Html;
 
 pub(super) struct Table;
 
-impl Tool for Table {
-    fn view(&self, slot: Slot, language: Language, dispatch: &Dispatch) -> Option<Html> {
-        let Slot::Editor(view) = slot else { return None };
+impl LabTool for Table {
+    fn view(&self, slot: LabSlot, language: Language, dispatch: &Dispatch<Msg>) -> Option<Html> {
+        let LabSlot::Editor(view) = slot else { return None };
         let editor =
             editor::LogEditor { view: Rc::clone(view), language, dispatch: dispatch.clone() };
         Some(drawn(format!("{} editor", language.code()), editor))

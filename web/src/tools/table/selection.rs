@@ -5,15 +5,15 @@ use crate::panel::button::choice;
 use crate::panel::term_class;
 use raft::{NodeId, Term};
 use scenario::text;
-use view::geometry::{Ring, Round, Size, path};
 use view::msg::Msg;
 use view::tools::{EditorRow, EditorView, RowEdit, TableMsg};
-use view::words::Language;
+use view_player::geometry::{Ring, Round, Size, path};
+use view_player::words::Language;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// The fields of the selected server, and the table's note.
-pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch) -> Html {
+pub(super) fn form(view: &EditorView, language: Language, dispatch: &Dispatch<Msg>) -> Html {
     let (id, index) = view.cursor;
     let Some(EditorRow { entered: row, .. }) = view.rows.iter().find(|it| it.id == id) else {
         return Html::default();
@@ -106,7 +106,7 @@ pub(super) fn ring(view: &EditorView) -> Html {
             (row.id == candidate).then_some("is-selected")
         );
         Some(html! {
-            <g key={row.id.number()} {class} transform={view::geometry::translate(at)}>
+            <g key={row.id.number()} {class} transform={view_player::geometry::translate(at)}>
                 <circle r={ring.radius.px().to_string()} />
                 <text y="-1">{ row.id.to_string() }</text>
                 <text y="16">{ sign }</text>

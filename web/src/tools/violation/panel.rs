@@ -4,10 +4,10 @@ use crate::dispatch::Dispatch;
 use crate::panel::button::{button, on_click, sign_button};
 use crate::panel::term_class;
 use scenario::text;
-use view::msg::Msg;
-use view::panel::{LineView, StepKind, StepView};
-use view::tools::{ViolationMsg, ViolationView};
-use view::words::Language;
+use view_player::PlayerMsg;
+use view_player::panel::{LineView, StepKind, StepView};
+use view_player::tools::{ViolationMsg, ViolationView};
+use view_player::words::Language;
 use yew::prelude::*;
 
 #[derive(Clone, Copy)]
@@ -32,7 +32,7 @@ impl Panel<'_> {
         html! {
             <section {class} aria-label={text!(language, "panel.why")}>
                 <div class="panel-head"><h2>{ text!(language, "panel.why") }</h2></div>
-                { sign_button("plain close", text!(language, "violation-close"), "×", Msg::CloseViolation, dispatch) }
+                { sign_button("plain close", text!(language, "violation-close"), "×", PlayerMsg::CloseViolation, dispatch) }
                 <div class="account" tabindex="0" role="group" aria-label={violation.title.clone()}>
                     { self.verdict() }
                     { self.heading() }
@@ -69,12 +69,12 @@ impl Panel<'_> {
                 </details>
                 <p class="headline">{ &violation.text }</p>
                 if let Some(label) = replay {
-                    { button("plain go", label, Msg::Violation(ViolationMsg::Replay), dispatch) }
+                    { button("plain go", label, PlayerMsg::Violation(ViolationMsg::Replay), dispatch) }
                 }
                 if let Some((position, property)) = violation.next {
                     <button
                         class="plain go"
-                        onclick={on_click(dispatch, Msg::ShowViolation(position))}
+                        onclick={on_click(dispatch, PlayerMsg::ShowViolation(position))}
                     >
                         { text!(language, "log-next", property = property) }
                     </button>
@@ -95,7 +95,7 @@ impl Panel<'_> {
             button(
                 "plain go",
                 label,
-                Msg::Violation(ViolationMsg::ShowChain(!shows_chain)),
+                PlayerMsg::Violation(ViolationMsg::ShowChain(!shows_chain)),
                 dispatch,
             )
         });
@@ -120,7 +120,7 @@ impl Panel<'_> {
             is_harmful.then_some("is-fault"),
             row.is_here.then_some("is-here")
         );
-        let show_handler = Msg::Violation(ViolationMsg::ShowHandler(row.record));
+        let show_handler = PlayerMsg::Violation(ViolationMsg::ShowHandler(row.record));
         let skipped_rule = if explains_rule { row.skipped_rule.as_ref() } else { None };
 
         html! {
@@ -128,7 +128,7 @@ impl Panel<'_> {
                 <button
                     class="earlier"
                     aria-current={row.is_here.then_some("step")}
-                    onclick={on_click(dispatch, Msg::SeekRecord(row.record))}
+                    onclick={on_click(dispatch, PlayerMsg::SeekRecord(row.record))}
                 >
                     <time translate="no">{ &row.time }</time>
                     <span key={row.headline.clone()}>{ &row.headline }</span>

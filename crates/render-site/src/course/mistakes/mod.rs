@@ -12,7 +12,7 @@ use pulldown_cmark::HeadingLevel;
 use raft::Rule;
 use scenario::typography::{capitalized, colon, comma};
 use scenario::{Language, corpus, rows};
-use view::puzzle::{Address, LEVELS};
+use view_figure::puzzle::{Address, LEVELS};
 
 const DESCRIPTIONS: &str = include_str!("descriptions.tsv");
 const REPORTS: &str = include_str!("reports.tsv");
@@ -178,7 +178,7 @@ mod tests {
     #[test]
     fn every_rule_that_can_be_off_has_an_anchor_in_each_language_and_one_lesson() {
         for edition in Catalog::read().unwrap().0 {
-            let anchors = edition.find(view::MISTAKES).unwrap().article.anchors();
+            let anchors = edition.find(view_player::MISTAKES).unwrap().article.anchors();
             for rule in switchable() {
                 assert_eq!(anchors.iter().filter(|id| *id == rule.id()).count(), 1, "{rule:?}");
             }

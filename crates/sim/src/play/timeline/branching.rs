@@ -7,6 +7,7 @@ use crate::play::branch::{Branch, BranchId};
 use crate::play::observer::Observer;
 use crate::play::run::{Script, TimedAction};
 use crate::time::Time;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl Timeline {
@@ -66,7 +67,7 @@ impl Timeline {
         }
 
         let done = self.run.actions_done();
-        let actions = &mut self.branches[self.current.0].script.actions;
+        let actions = &mut Arc::make_mut(&mut self.branches)[self.current.0].script.actions;
         actions.truncate(done);
         actions.push(TimedAction { at, events_before: after, action });
         actions.extend(later);
@@ -103,7 +104,8 @@ impl Timeline {
         if !was_past {
             let Branch { parent, shared, .. } = *self.branch();
             let truncated = self.branch_from_here(script);
-            self.branches[self.current.0] = Branch { parent, shared, ..truncated };
+            Arc::make_mut(&mut self.branches)[self.current.0] =
+                Branch { parent, shared, ..truncated };
         }
     }
 
@@ -165,7 +167,7 @@ impl Timeline {
         if self.branches.len() >= Self::MAX_BRANCHES {
             return Err(ActionError::TooManyBranches);
         }
-        self.branches.push(branch);
+        Arc::make_mut(&mut self.branches).push(branch);
         Ok(BranchId(self.branches.len() - 1))
     }
 }

@@ -5,6 +5,7 @@ use crate::play::branch::{Branch, BranchId, BranchScript, Keyframe};
 use crate::play::observer::Observer;
 use crate::server::role_kind::RoleKind;
 use crate::time::Time;
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 impl Timeline {
@@ -33,9 +34,10 @@ impl Timeline {
             let is_played = played.iter().any(|branch| branch.is(saved));
             starts.push(if is_played { None } else { Some(start_of(saved, played)) });
         }
-        timeline.branches.clear();
+        Arc::make_mut(&mut timeline.branches).clear();
         for (saved, start) in scripts.iter().zip(starts) {
-            timeline.branches.push(start.unwrap_or_else(|| take(saved, played)));
+            Arc::make_mut(&mut timeline.branches)
+                .push(start.unwrap_or_else(|| take(saved, played)));
         }
 
         // The current branch comes first, because all branches share one budget of records.
@@ -58,7 +60,7 @@ impl Timeline {
     /// The branches alone, from which [`Timeline::restore`] can take what they have played.
     #[must_use]
     pub fn into_branches(self) -> Vec<Branch> {
-        self.branches
+        Arc::unwrap_or_clone(self.branches)
     }
 
     /// Replays a saved branch to its end, or for `budget` records, and finds the moment at which it
@@ -70,7 +72,7 @@ impl Timeline {
 
         let parent = saved.parent.filter(|(parent_id, _)| *parent_id < self.current);
         while self.record() < last_record.min(limit) && self.advance(end).is_some() {
-            let branch = &mut self.branches[self.current.0];
+            let branch = &mut Arc::make_mut(&mut self.branches)[self.current.0];
             if let Some((parent_id, shared)) = parent
                 && self.run.actions_done() > shared
                 && branch.parent.is_none()
@@ -81,7 +83,7 @@ impl Timeline {
             }
         }
 
-        let branch = &mut self.branches[self.current.0];
+        let branch = &mut Arc::make_mut(&mut self.branches)[self.current.0];
         if last_record <= limit {
             self.run.wait(&branch.script, end);
             branch.end = branch.end.max(self.run.world().now());

@@ -6,54 +6,48 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::state::choice::Tool;
 use crate::state::effect::Effect;
+use crate::state::lab::{Handler, Lab};
 use crate::state::msg::Msg;
-use crate::state::store::{Handler, Store};
-use crate::state::tool_id::ToolId;
+use crate::tools::compare::view::{CompareView, compared_script};
 use crate::tools::drawer::Content;
 use trials::view::TrialsView;
-use view::{CompareView, compared_script};
+use view_player::choice::Tool;
 
 #[derive(Debug)]
 pub(super) struct Compare;
 
 impl Handler for Compare {
-    fn id(&self) -> ToolId {
-        ToolId::Compare
-    }
-
-    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+    fn handle(&self, lab: &mut Lab, msg: Msg) -> Option<Effect> {
         let msg = match msg {
-            Msg::Trials(msg) => return trials::update::handle(store, msg),
+            Msg::Trials(msg) => return trials::update::handle(lab, msg),
             Msg::Compare(msg) => msg,
             _ => return None,
         };
 
-        let comparison = store.compare.update(msg, store.playback.timeline())?;
-        let script = compared_script(&store.compare, &store.playback);
+        let comparison = lab.compare.update(msg, lab.player.playback.timeline())?;
+        let script = compared_script(&lab.compare, &lab.player.playback);
         if comparison.changed(script) == *script {
             return None;
         }
 
-        if store.compare.trials.study().is_some() {
-            trials::update::add_difference(store, comparison.change);
+        if lab.compare.trials.study().is_some() {
+            trials::update::add_difference(lab, comparison.change);
             return Some(Effect::UpdateAddress);
         }
-        store.start_comparison(comparison);
+        lab.start_comparison(comparison);
         None
     }
 
-    fn after_message(&self, store: &mut Store) -> Option<Effect> {
-        trials::sync::sync(store)
+    fn after_message(&self, lab: &mut Lab) -> Option<Effect> {
+        trials::sync::sync(lab)
     }
 }
 
 /// Adds the view model, if the tool is open.
-pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.shown_tool() == Some(Tool::Compare) {
-        let is_in_lab = store.embedded.is_none();
-        let trials = if is_in_lab { Some(Box::new(TrialsView::of(store))) } else { None };
-        views.set_drawer(Content::Compare(CompareView::of(store), trials));
+pub(super) fn add_view(lab: &Lab, views: &mut Views) {
+    if lab.shown_tool() == Some(Tool::Compare) {
+        let trials = Some(Box::new(TrialsView::of(lab)));
+        views.set_drawer(Content::Compare(CompareView::of(lab), trials));
     }
 }

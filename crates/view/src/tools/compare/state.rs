@@ -1,8 +1,8 @@
 //! The state of the Compare tool.
 
 use super::trials::state::TrialsState;
-use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use scenario::Change;
+use view_player::{CHANGES, MsgClass, RUN};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct CompareState {

@@ -1,18 +1,18 @@
 //! Two runs side by side: the choice of a difference, and what came of it.
 
 use super::state::CompareState;
-use crate::panel::clock;
-use crate::panel::pair::{RunNames, renumbered, runs, skipped, skipped_action};
-use crate::state::store::Store;
-use crate::text::words::Language;
+use crate::state::lab::Lab;
 use playback::messages::{change_names, run_names};
-use playback::{Pair, Playback};
+use playback::{Pair, Playback, clock};
 use raft::{Fired, Rule};
 use scenario::{Change, Profile, by_weight, explain_difference, print_value, rows, text};
 use sim::{
     Bounds, Difference, Disruptions, Duration, RunStats, Script, Section, Setting, SettingValue,
     Time,
 };
+use view_player::Player;
+use view_player::panel::{RunNames, renumbered, runs, skipped, skipped_action};
+use view_player::words::Language;
 
 /// The compare tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -159,10 +159,11 @@ impl ChangeDraftView {
 }
 
 impl CompareView {
-    pub(crate) fn of(store: &Store) -> Self {
-        let Store { compare: state, playback, language, .. } = store;
+    pub(crate) fn of(lab: &Lab) -> Self {
+        let state = &lab.compare;
+        let Player { playback, language, .. } = &lab.player;
         let language = *language;
-        let pair = playback.pair().and_then(|pair| PairView::of(store, pair));
+        let pair = playback.pair().and_then(|pair| PairView::of(lab, pair));
         let has_choices = pair.is_none() || state.trials.study().is_some();
         Self {
             choices: if has_choices { choices(state, playback, language) } else { Vec::new() },
@@ -217,9 +218,9 @@ fn choices(
 }
 
 impl PairView {
-    fn of(store: &Store, pair: &Pair) -> Option<Self> {
-        let playback = &store.playback;
-        let language = store.language;
+    fn of(lab: &Lab, pair: &Pair) -> Option<Self> {
+        let playback = &lab.player.playback;
+        let language = lab.player.language;
         let names = RunNames::of(playback, language)?;
         let runs = runs(playback)?;
         let left_out =
@@ -264,7 +265,7 @@ impl PairView {
         });
 
         // While the runs play, the slower one may be about to make the same decision.
-        let may_catch_up = store.is_moving() || pair.is_behind;
+        let may_catch_up = lab.player.is_moving() || pair.is_behind;
         let found = if may_catch_up {
             pair.divergence.found().cloned()
         } else {

@@ -1,6 +1,6 @@
 //! The messages of the list of lessons.
 
-use crate::state::msg_class::{MsgClass, OPENS, VIEW};
+use view_player::{MsgClass, OPENS, VIEW};
 
 /// A message to the list of lessons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

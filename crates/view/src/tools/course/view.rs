@@ -1,6 +1,6 @@
 //! The list of lessons, as a course.
 
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use scenario::lessons::{Lesson, heading_of};
 use scenario::{lessons, text};
 
@@ -65,9 +65,9 @@ pub struct LessonRow {
 }
 
 impl Course {
-    pub(crate) fn of(store: &Store) -> Self {
-        let progress = &store.course_progress;
-        let language = store.language;
+    pub(crate) fn of(lab: &Lab) -> Self {
+        let progress = &lab.course_progress;
+        let language = lab.player.language;
         let row = |(lesson, number): (&Lesson, usize)| {
             let scenario = lesson.scenario();
             let row = LessonRow {
@@ -127,21 +127,21 @@ impl Course {
             next,
             chapters: rows.chunk_by(|a, b| a.0 == b.0).map(chapter).collect(),
             user_lessons: progress.titles(language),
-            removed: store.dialogs.dropped.as_ref().map(|(_, text)| {
+            removed: lab.dialogs.dropped.as_ref().map(|(_, text)| {
                 scenario::parse(text)
                     .map(|it| it.title.read(language).to_owned())
                     .unwrap_or_default()
             }),
-            closed_scenario: closed_scenario(store),
+            closed_scenario: closed_scenario(lab),
         }
     }
 }
 
 /// The name of the reader's own scenario, if it has notes and its panel is closed.
-fn closed_scenario(store: &Store) -> Option<String> {
-    let lesson = store.playback.closed_notes()?;
-    Some(match lesson.scenario.title.read(store.language) {
-        "" => text!(store.language, "user-scenario-untitled").to_owned(),
-        title => text!(store.language, "user-scenario", title = title),
+fn closed_scenario(lab: &Lab) -> Option<String> {
+    let lesson = lab.player.playback.closed_notes()?;
+    Some(match lesson.scenario.title.read(lab.player.language) {
+        "" => text!(lab.player.language, "user-scenario-untitled").to_owned(),
+        title => text!(lab.player.language, "user-scenario", title = title),
     })
 }

@@ -8,56 +8,49 @@ mod update;
 pub(crate) mod view;
 
 use super::views::Views;
-use crate::state::choice::Tool;
 use crate::state::effect::Effect;
+use crate::state::lab::{Handler, Lab};
 use crate::state::msg::Msg;
-use crate::state::store::{Handler, Store};
-use crate::state::tool_id::ToolId;
 use crate::tools::drawer::Content;
 use crate::tools::find::state::FindMsg;
+use crate::tools::find::view::FindView;
 use question::model::Answers;
-use view::FindView;
+use view_player::choice::Tool;
 
 #[derive(Debug)]
 pub(super) struct Find;
 
 impl Handler for Find {
-    fn id(&self) -> ToolId {
-        ToolId::Find
-    }
-
-    fn handle(&self, store: &mut Store, msg: Msg) -> Option<Effect> {
+    fn handle(&self, lab: &mut Lab, msg: Msg) -> Option<Effect> {
         let msg = match msg {
-            Msg::Search(msg) => return question::update::handle_search(store, msg),
+            Msg::Search(msg) => return question::update::handle_search(lab, msg),
             Msg::Find(msg) => msg,
             _ => return None,
         };
         match msg {
-            FindMsg::Start(rule) => update::find_without(store, rule),
-            FindMsg::SetOptions(options) => update::set_find_options(store, options),
-            FindMsg::Stop => update::stop_random_search(store),
-            FindMsg::Progress(progress, ms) => {
-                update::receive_random_progress(store, &progress, ms)
-            }
-            FindMsg::OpenFound => update::open_found(store),
+            FindMsg::Start(rule) => update::find_without(lab, rule),
+            FindMsg::SetOptions(options) => update::set_find_options(lab, options),
+            FindMsg::Stop => update::stop_random_search(lab),
+            FindMsg::Progress(progress, ms) => update::receive_random_progress(lab, &progress, ms),
+            FindMsg::OpenFound => update::open_found(lab),
             FindMsg::CopyLink => {
-                Some(Effect::Copy(format!("{}#{}", store.address, update::link_to_found(store))))
+                Some(Effect::Copy(format!("{}#{}", lab.address, update::link_to_found(lab))))
             }
         }
     }
 
-    fn after_message(&self, store: &mut Store) -> Option<Effect> {
-        question::update::search_effect(store)
+    fn after_message(&self, lab: &mut Lab) -> Option<Effect> {
+        question::update::search_effect(lab)
     }
 
-    fn view_option(&self, store: &Store) -> Option<String> {
-        question::update::latest_search_option(store)
+    fn view_option(&self, lab: &Lab) -> Option<String> {
+        question::update::latest_search_option(lab)
     }
 }
 
 /// Adds the view model, if the tool is open.
-pub(super) fn add_view(store: &Store, views: &mut Views) {
-    if store.shown_tool() == Some(Tool::Find) {
-        views.set_drawer(Content::Find(FindView::of(store), Answers::of(store)));
+pub(super) fn add_view(lab: &Lab, views: &mut Views) {
+    if lab.shown_tool() == Some(Tool::Find) {
+        views.set_drawer(Content::Find(FindView::of(lab), Answers::of(lab)));
     }
 }

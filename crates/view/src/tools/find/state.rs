@@ -1,11 +1,11 @@
 //! A search for a run that breaks, as the page shows it.
 
-use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use crate::tools::find::finder::{FindTask, SearchOptions, WorkerProgress};
 use raft::{Rule, RuleSet};
 use scenario::Scenario;
 use sim_search::{Fault, Frequency};
 use std::collections::BTreeSet;
+use view_player::{CHANGES, MsgClass, RUN};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FindState {

@@ -1,8 +1,8 @@
 //! Log files that the browser has read.
 
-use crate::state::msg_class::{MsgClass, VIEW};
 use log_reader::{DateOrder, SkippedFile, Unit};
 use playback::{Chunk, LogStream};
+use view_player::{MsgClass, VIEW};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ImportState {

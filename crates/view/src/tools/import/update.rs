@@ -1,57 +1,57 @@
 //! Reading the log of another cluster.
 
-use crate::state::choice::Tool;
 use crate::state::effect::Effect;
-use crate::state::notice::Notice;
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::tools::import::state::LoadedFiles;
 use log_reader::{DateOrder, Limit, Options, SkippedFile, Unit};
 use playback::{Chunk, LogPosition, LogStream, OpenLog};
 use sim::{Duration, Time};
+use view_player::Notice;
+use view_player::choice::Tool;
 
 /// Shows a log in the place of the run, which comes back when the log is closed.
-pub(super) fn open_file(store: &mut Store, name: String, text: String) {
-    load(store, LoadedFiles::Open(vec![Chunk::complete(name, text)], Vec::new(), None));
+pub(super) fn open_file(lab: &mut Lab, name: String, text: String) {
+    load(lab, LoadedFiles::Open(vec![Chunk::complete(name, text)], Vec::new(), None));
 }
 
-pub(super) fn load(store: &mut Store, load: LoadedFiles) {
+pub(super) fn load(lab: &mut Lab, load: LoadedFiles) {
     let result = match load {
-        LoadedFiles::Open(chunks, skipped, follows) => open_log(store, chunks, &skipped, follows),
-        LoadedFiles::Append(chunks, skipped) => append_log(store, chunks, &skipped),
+        LoadedFiles::Open(chunks, skipped, follows) => open_log(lab, chunks, &skipped, follows),
+        LoadedFiles::Append(chunks, skipped) => append_log(lab, chunks, &skipped),
         LoadedFiles::TooLong => Err(Limit::Bytes),
     };
     if let Err(limit) = result {
-        store.import.follows = None;
-        store.import.reading = None;
-        store.notices.show(Notice::LogRefused(limit));
+        lab.import.follows = None;
+        lab.import.reading = None;
+        lab.player.notices.show(Notice::LogRefused(limit));
     }
 }
 
 fn open_log(
-    store: &mut Store,
+    lab: &mut Lab,
     chunks: Vec<Chunk>,
     skipped: &[SkippedFile],
     follows: Option<bool>,
 ) -> Result<(), Limit> {
     let log = LogStream::new(chunks, skipped, Options::default()).open()?;
-    store.import.follows = follows;
-    store.import.reading = None;
-    store.notices.dismiss();
-    store.leave_run();
-    store.drawer.tool = Some(Tool::Import);
-    store.playback.open_log(log);
-    fit_log(store);
+    lab.import.follows = follows;
+    lab.import.reading = None;
+    lab.player.notices.dismiss();
+    lab.leave_run();
+    lab.drawer.tool = Some(Tool::Import);
+    lab.player.playback.open_log(log);
+    fit_log(lab);
     if follows == Some(true) {
-        follow_log(store, true);
+        follow_log(lab, true);
     }
     Ok(())
 }
 
 /// Reads more of each file. The newest moment stays shown if it was.
-fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
-    let Some(log) = store.playback.log() else { return Ok(()) };
+fn append_log(lab: &mut Lab, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
+    let Some(log) = lab.player.playback.log() else { return Ok(()) };
     let position = LogPosition::of(log);
-    let reading = match &mut store.import.reading {
+    let reading = match &mut lab.import.reading {
         Some(reading) => {
             for note in skipped {
                 reading.skip(note);
@@ -64,65 +64,65 @@ fn append_log(store: &mut Store, chunks: Vec<Chunk>, skipped: &[SkippedFile]) ->
         none => none.insert(Box::new(LogStream::new(chunks, skipped, log.options()))),
     };
     let grown = reading.open()?;
-    store.playback.change_log(|_| position.restore(grown));
+    lab.player.playback.change_log(|_| position.restore(grown));
     Ok(())
 }
 
-pub(super) fn follow_log(store: &mut Store, does: bool) {
-    store.import.follows = store.import.follows.map(|_| does);
+pub(super) fn follow_log(lab: &mut Lab, does: bool) {
+    lab.import.follows = lab.import.follows.map(|_| does);
     if does {
-        let end = store.playback.last_moment();
-        store.seek(end);
+        let end = lab.player.playback.last_moment();
+        lab.player.seek(end);
     }
 }
 
-/// Shows another cluster of the log that is open, by its place in [`Store::imported_trace`].
-pub(super) fn show_cluster(store: &mut Store, position: usize) {
-    change_log(store, |log| log.with(position));
+/// Shows another cluster of the log that is open, by its place in [`Lab::imported_trace`].
+pub(super) fn show_cluster(lab: &mut Lab, position: usize) {
+    change_log(lab, |log| log.with(position));
 }
 
-pub(super) fn type_patterns(store: &mut Store, patterns: String) {
-    store.playback.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
+pub(super) fn type_patterns(lab: &mut Lab, patterns: String) {
+    lab.player.playback.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
 }
 
-pub(super) fn choose_unit(store: &mut Store, unit: Unit) {
-    store.playback.change_log(|log| OpenLog { unit: Some(unit), ..log });
-    reparse(store);
+pub(super) fn choose_unit(lab: &mut Lab, unit: Unit) {
+    lab.player.playback.change_log(|log| OpenLog { unit: Some(unit), ..log });
+    reparse(lab);
 }
 
-pub(super) fn choose_date_order(store: &mut Store, order: DateOrder) {
-    store.playback.change_log(|log| OpenLog { date_order: Some(order), ..log });
-    reparse(store);
+pub(super) fn choose_date_order(lab: &mut Lab, order: DateOrder) {
+    lab.player.playback.change_log(|log| OpenLog { date_order: Some(order), ..log });
+    reparse(lab);
 }
 
 /// Reads the same text with the typed patterns.
-pub(super) fn reparse(store: &mut Store) {
-    change_log(store, OpenLog::reparse);
-    if let Some((reading, log)) = store.import.reading.as_mut().zip(store.playback.log()) {
+pub(super) fn reparse(lab: &mut Lab) {
+    change_log(lab, OpenLog::reparse);
+    if let Some((reading, log)) = lab.import.reading.as_mut().zip(lab.player.playback.log()) {
         reading.resume(&log.trace, log.options());
     }
 }
 
-fn change_log(store: &mut Store, change: impl FnOnce(OpenLog) -> OpenLog) {
-    store.playback.change_log(change);
-    if store.playback.log().is_some_and(|log| log.pattern_error.is_none()) {
-        fit_log(store);
+fn change_log(lab: &mut Lab, change: impl FnOnce(OpenLog) -> OpenLog) {
+    lab.player.playback.change_log(change);
+    if lab.player.playback.log().is_some_and(|log| log.pattern_error.is_none()) {
+        fit_log(lab);
     }
 }
 
-fn fit_log(store: &mut Store) {
-    let now = store.playback.now();
-    let end = store.playback.known_end();
-    store.window.fit(end);
+fn fit_log(lab: &mut Lab) {
+    let now = lab.player.playback.now();
+    let end = lab.player.playback.known_end();
+    lab.player.window.fit(end);
     if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
         let half = Duration(MAX_INITIAL_WINDOW.0 / 2);
-        store.window.length = MAX_INITIAL_WINDOW;
-        store.window.from = Time(now.since(Time::ZERO + half).0);
+        lab.player.window.length = MAX_INITIAL_WINDOW;
+        lab.player.window.from = Time(now.since(Time::ZERO + half).0);
     }
 }
 
-pub(super) fn save_log(store: &Store) -> Option<Effect> {
-    store.playback.log().map(|_| Effect::SaveLog)
+pub(super) fn save_log(lab: &Lab) -> Option<Effect> {
+    lab.player.playback.log().map(|_| Effect::SaveLog)
 }
 
 /// The longest part of a log that the timeline shows at first.
@@ -134,64 +134,68 @@ mod tests {
     use crate::page::Page;
     use crate::tools::import::state::ImportMsg;
     use crate::tools::import::view::ImportView;
+    use view_player::PlayerMsg;
 
-    use crate::state::choice::{JumpTarget, Theme};
     use crate::state::msg::Msg;
-    use crate::text::words::Language;
     use sim::ServerAction;
+    use view_player::choice::{JumpTarget, Theme};
+    use view_player::words::Language;
 
     const LOG: &str = "{'t':100,'node':1,'role':'leader','term':1}\n\
         {'t':300,'node':2,'role':'leader','term':2}\n\
         nothing\n\
         {'t':700,'node':3,'role':'leader','term':2}\n";
 
-    fn open() -> Store {
-        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-        store.dispatch(Msg::Import(ImportMsg::Open("lab.log".to_owned(), LOG.into())));
-        store
+    fn open() -> Lab {
+        let mut lab = Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        lab.dispatch(Msg::Import(ImportMsg::Open("lab.log".to_owned(), LOG.into())));
+        lab
     }
 
-    fn now(store: &Store) -> (u64, Time) {
-        let log = store.playback.log().expect("a log");
+    fn now(lab: &Lab) -> (u64, Time) {
+        let log = lab.player.playback.log().expect("a log");
         (log.record, log.now)
     }
 
     #[test]
     fn a_log_opens_at_the_first_violated_property_and_is_travelled_like_a_run() {
-        let mut store = open();
-        assert_eq!(now(&store), (3, Time::ms(700)));
-        assert!(Page::of_one_run(&store).run.why.violation.is_some());
-        store.dispatch(Msg::StepBack);
-        assert_eq!(now(&store), (2, Time::ms(300)));
-        assert!(Page::of_one_run(&store).run.why.violation.is_none());
-        store.dispatch(Msg::Jump(JumpTarget::Election, false));
-        assert_eq!(now(&store), (1, Time::ms(100)));
-        store.dispatch(Msg::Seek(Time::ms(400)));
-        assert_eq!(now(&store), (2, Time::ms(400)));
-        store.dispatch(Msg::SetSpeed(30));
-        store.dispatch(Msg::PlayOrPause);
-        (0..100).for_each(|_| drop(store.dispatch(Msg::Tick(16.0))));
-        assert_eq!(now(&store), (3, Time::ms(700)), "it stops where a property breaks");
-        assert!(!store.is_moving());
+        let mut lab = open();
+        assert_eq!(now(&lab), (3, Time::ms(700)));
+        assert!(Page::of(&lab, false).run.as_ref().unwrap().why.panel.violation.is_some());
+        lab.dispatch(PlayerMsg::StepBack);
+        assert_eq!(now(&lab), (2, Time::ms(300)));
+        assert!(Page::of(&lab, false).run.as_ref().unwrap().why.panel.violation.is_none());
+        lab.dispatch(PlayerMsg::Jump(JumpTarget::Election, false));
+        assert_eq!(now(&lab), (1, Time::ms(100)));
+        lab.dispatch(PlayerMsg::Seek(Time::ms(400)));
+        assert_eq!(now(&lab), (2, Time::ms(400)));
+        lab.dispatch(PlayerMsg::SetSpeed(30));
+        lab.dispatch(PlayerMsg::PlayOrPause);
+        (0..100).for_each(|_| drop(lab.dispatch(PlayerMsg::Tick(16.0))));
+        assert_eq!(now(&lab), (3, Time::ms(700)), "it stops where a property breaks");
+        assert!(!lab.player.is_moving());
     }
 
     #[test]
     fn the_run_stays_as_it_was_and_comes_back() {
-        let mut store = open();
-        let before = (store.timeline().now(), store.timeline().branch().script().clone());
+        let mut lab = open();
+        let before = (lab.player.timeline().now(), lab.player.timeline().branch().script().clone());
         let server = raft::NodeId::new(1).expect("a server");
-        store.dispatch(Msg::Act(ServerAction::Crash(server).into()));
-        store.dispatch(Msg::Seek(Time::ms(200)));
-        store.dispatch(Msg::Undo);
-        assert_eq!((store.timeline().now(), store.timeline().branch().script().clone()), before);
-        store.dispatch(Msg::CloseLog);
-        assert!(store.playback.log().is_none());
-        assert_eq!(Page::of_one_run(&store).chrome.header.servers, 5);
+        lab.dispatch(PlayerMsg::Act(ServerAction::Crash(server).into()));
+        lab.dispatch(PlayerMsg::Seek(Time::ms(200)));
+        lab.dispatch(Msg::Undo);
+        assert_eq!(
+            (lab.player.timeline().now(), lab.player.timeline().branch().script().clone()),
+            before
+        );
+        lab.dispatch(Msg::CloseLog);
+        assert!(lab.player.playback.log().is_none());
+        assert_eq!(Page::of(&lab, false).chrome.header.servers, 5);
     }
 
     #[test]
     fn several_files_are_one_log_and_each_of_its_clusters_can_be_shown() {
-        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut lab = Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let line = |group: &str, node: u8, term: u8| {
             format!(
                 "{{\"t\":100,\"group\":\"{group}\",\"node\":{node},\"role\":\"leader\",\"term\":{term}}}\n"
@@ -203,20 +207,20 @@ mod tests {
             Chunk::complete("s1.log".to_owned(), one),
             Chunk::complete("s2.log".to_owned(), other),
         ];
-        store.dispatch(Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(files, Vec::new(), None))));
-        let view = ImportView::of(&store);
+        lab.dispatch(Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(files, Vec::new(), None))));
+        let view = ImportView::of(&lab);
         let of = |row: &crate::tools::ClusterRow| (row.is_shown, row.violation_count.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
         );
-        store.dispatch(Msg::Import(ImportMsg::ShowCluster(1)));
-        assert!(ImportView::of(&store).clusters[1].is_shown);
+        lab.dispatch(Msg::Import(ImportMsg::ShowCluster(1)));
+        assert!(ImportView::of(&lab).clusters[1].is_shown);
     }
 
     #[test]
     fn a_log_that_grows_shows_its_newest_moment_unless_somebody_looks_back() {
-        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut lab = Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let line = |t: u32, node: u32, term: u32| {
             format!("{{'t':{t},'node':{node},'role':'leader','term':{term}}}\n")
         };
@@ -231,22 +235,22 @@ mod tests {
         };
         let append =
             |text| Msg::Import(ImportMsg::Loaded(LoadedFiles::Append(chunks(text), Vec::new())));
-        store.dispatch(open(None));
-        assert_eq!(ImportView::of(&store).follows, None);
-        store.dispatch(open(Some(false)));
-        store.dispatch(Msg::Import(ImportMsg::Follow(true)));
-        assert!(store.follows_log());
+        lab.dispatch(open(None));
+        assert_eq!(ImportView::of(&lab).follows, None);
+        lab.dispatch(open(Some(false)));
+        lab.dispatch(Msg::Import(ImportMsg::Follow(true)));
+        assert!(lab.follows_log());
 
         // The first reading after an opening gets the whole file.
-        store.dispatch(append(line(100, 1, 1) + &line(200, 2, 2) + &line(300, 3, 3)));
-        assert_eq!(now(&store), (3, Time::ms(300)));
-        store.dispatch(Msg::Seek(Time::ms(100)));
-        store.dispatch(append(line(400, 1, 4)));
-        assert_eq!(now(&store), (1, Time::ms(100)));
-        store.dispatch(Msg::ToEnd);
+        lab.dispatch(append(line(100, 1, 1) + &line(200, 2, 2) + &line(300, 3, 3)));
+        assert_eq!(now(&lab), (3, Time::ms(300)));
+        lab.dispatch(PlayerMsg::Seek(Time::ms(100)));
+        lab.dispatch(append(line(400, 1, 4)));
+        assert_eq!(now(&lab), (1, Time::ms(100)));
+        lab.dispatch(PlayerMsg::ToEnd);
         // A violated property is shown, also when more comes after it.
-        store.dispatch(append(line(500, 2, 4) + &line(600, 3, 5)));
-        assert_eq!(now(&store), (5, Time::ms(500)));
+        lab.dispatch(append(line(500, 2, 4) + &line(600, 3, 5)));
+        assert_eq!(now(&lab), (5, Time::ms(500)));
     }
 
     #[test]
@@ -257,82 +261,95 @@ mod tests {
         for (rest, is_lost) in
             [("12:09:00 b2 became follower at term 2\n", false), (election, true)]
         {
-            let mut store = Store::open("", "", Language::ENGLISH, Theme::System);
+            let mut lab = Lab::open("", "", Language::ENGLISH, Theme::System);
             let log = format!("{start}{rest}");
-            store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log)));
-            store.dispatch(Msg::SeekRecord(u64::MAX));
-            let page = crate::page::Page::of(&mut store, false);
-            let leader = &page.run.cluster.servers[0];
+            lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log)));
+            lab.dispatch(PlayerMsg::SeekRecord(u64::MAX));
+            let page = crate::page::Page::of(&lab, false);
+            let leader = &page.run.as_ref().unwrap().cluster.servers[0];
             assert_eq!(leader.role != sim::RoleKind::Leader, is_lost);
-            assert_eq!(page.run.cluster.unknown_values.role.contains(leader.id), is_lost);
+            assert_eq!(
+                page.run.as_ref().unwrap().cluster.unknown_values.role.contains(leader.id),
+                is_lost
+            );
             assert_eq!(page.chrome.header.raft.contains("no leader"), is_lost);
-            assert_eq!(page.run.timeline.bands[0].pieces[0].to < page.run.timeline.end, is_lost);
+            assert_eq!(
+                page.run.as_ref().unwrap().timeline.bands[0].pieces[0].to
+                    < page.run.as_ref().unwrap().timeline.end,
+                is_lost
+            );
             assert_eq!(
                 (
-                    page.run.cluster.unknown_values.commit.len(),
-                    page.run.cluster.unknown_values.term.len()
+                    page.run.as_ref().unwrap().cluster.unknown_values.commit.len(),
+                    page.run.as_ref().unwrap().cluster.unknown_values.term.len()
                 ),
                 (2, 0)
             );
-            store.dispatch(Msg::SeekRecord(2));
-            assert_eq!(Page::of_one_run(&store).run.cluster.servers[0].role, sim::RoleKind::Leader);
+            lab.dispatch(PlayerMsg::SeekRecord(2));
+            assert_eq!(
+                Page::of(&lab, false).run.as_ref().unwrap().cluster.servers[0].role,
+                sim::RoleKind::Leader
+            );
         }
     }
 
     #[test]
     fn a_property_with_a_warning_is_not_shown_as_holding() {
-        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut lab = Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "alice became leader in term 4\nbob became leader in term 4\n";
-        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
-        let frame = Page::of_one_run(&store);
+        lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
+        let frame = Page::of(&lab, false);
         assert_eq!(
             (frame.chrome.header.raft.as_str(), frame.chrome.header.is_standard),
             ("1 warning · guessed", false)
         );
-        let badges = &frame.run.logs.badges.named;
+        let badges = &frame.run.as_ref().unwrap().logs.panel.badges.named;
         assert!(badges.iter().all(|it| it.property != sim::Property::ElectionSafety), "{badges:?}");
     }
 
     #[test]
     fn a_reload_does_not_give_the_zoom_of_a_log_to_the_run() {
-        let open = || Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
-        let mut store = open();
+        let open = || Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut lab = open();
         let log = "09:00:00 a1 became leader\n12:00:00 b2 became leader\n";
-        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
-        assert!(store.window.from > Time::ms(60_000));
+        lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
+        assert!(lab.player.window.from > Time::ms(60_000));
 
         let mut reloaded = open();
-        reloaded.dispatch(Msg::Reload(Box::new(store.visit())));
-        assert_eq!(reloaded.window.from, Time::ZERO);
+        reloaded.dispatch(Msg::Reload(Box::new(lab.visit())));
+        assert_eq!(reloaded.player.window.from, Time::ZERO);
     }
 
     #[test]
     fn a_log_opens_on_its_last_leader_and_lists_all_in_its_own_times() {
-        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut lab = Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log =
             "09:00:00 a1 became leader\n10:30:00 a1 became follower\n12:00:00 b2 became leader\n";
-        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
-        assert_eq!(now(&store).0, 3);
+        lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
+        assert_eq!(now(&lab).0, 3);
 
-        let report = crate::tools::import::view::ImportView::of(&store).report.expect("a report");
+        let report = crate::tools::import::view::ImportView::of(&lab).report.expect("a report");
         let rows: Vec<String> = report.leaders.iter().map(|row| row.text()).collect();
         assert_eq!(rows[1], "12:00:00  b2 was leader, in an unknown term.");
 
-        store.dispatch(Msg::Fit);
-        assert!(store.window.from == Time::ZERO && store.window.to() >= store.playback.now());
+        lab.dispatch(PlayerMsg::Fit);
+        assert!(
+            lab.player.window.from == Time::ZERO
+                && lab.player.window.to() >= lab.player.playback.now()
+        );
 
         // The log has no terms, so the page shows none.
-        let page = format!("{:?}", crate::page::Page::of(&mut store, false));
+        let page = format!("{:?}", crate::page::Page::of(&lab, false));
         assert_eq!(page.find("term 0").map(|at| &page[at - 60..at + 6]), None);
     }
 
     #[test]
     fn a_log_without_a_leader_opens_at_its_end_and_claims_no_majority() {
-        let mut store = Store::open("https://a.example/", "", Language::ENGLISH, Theme::System);
+        let mut lab = Lab::open("https://a.example/", "", Language::ENGLISH, Theme::System);
         let log = "{'t':1,'node':1,'role':'leader','term':1}\n{'t':9,'node':1,'role':'candidate','term':2}\n";
-        store.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
-        assert_eq!(now(&store).0, 2);
-        assert_eq!(Page::of_one_run(&store).run.roles.majority, "");
+        lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
+        assert_eq!(now(&lab).0, 2);
+        assert_eq!(Page::of(&lab, false).run.as_ref().unwrap().roles.majority, "");
     }
 
     #[test]
@@ -351,19 +368,19 @@ mod tests {
 
     #[test]
     fn a_lesson_takes_the_place_of_a_log() {
-        let mut store = open();
-        store.dispatch(Msg::OpenLesson("cut-off-leader"));
-        assert!(store.playback.log().is_none() && store.playback.lesson().is_some());
+        let mut lab = open();
+        lab.dispatch(Msg::OpenLesson("cut-off-leader"));
+        assert!(lab.player.playback.log().is_none() && lab.player.playback.lesson().is_some());
     }
 
     #[test]
     fn typed_patterns_are_read_or_reported_as_wrong() {
-        let mut store = open();
-        store.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
-        store.dispatch(Msg::Import(ImportMsg::Reparse));
-        assert!(store.playback.log().is_some_and(|log| log.pattern_error.is_some()));
-        store.dispatch(Msg::Import(ImportMsg::Patterns("{server}hing".to_owned())));
-        store.dispatch(Msg::Import(ImportMsg::Reparse));
-        assert!(store.playback.log().is_some_and(|log| log.pattern_error.is_none()));
+        let mut lab = open();
+        lab.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
+        lab.dispatch(Msg::Import(ImportMsg::Reparse));
+        assert!(lab.player.playback.log().is_some_and(|log| log.pattern_error.is_some()));
+        lab.dispatch(Msg::Import(ImportMsg::Patterns("{server}hing".to_owned())));
+        lab.dispatch(Msg::Import(ImportMsg::Reparse));
+        assert!(lab.player.playback.log().is_some_and(|log| log.pattern_error.is_none()));
     }
 }

@@ -1,6 +1,6 @@
 //! The drawer of a log: what was understood of its file, and what was left out.
 
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use playback::messages::{
     Claim, Diagnosis, LeaderRow, LogFile, checked, violation_count, warnings,
 };
@@ -26,14 +26,14 @@ pub struct ImportView {
 }
 
 impl ImportView {
-    pub(super) fn of(store: &Store) -> Self {
-        let language = store.language;
+    pub(super) fn of(lab: &Lab) -> Self {
+        let language = lab.player.language;
         Self {
-            file: store.playback.log().map(|log| LogFile::of(log, language)),
+            file: lab.player.playback.log().map(|log| LogFile::of(log, language)),
             format: text!(language, "log-format", example = EXAMPLE),
-            follows: store.import.follows,
-            clusters: cluster_rows(store),
-            report: LogReport::of(store),
+            follows: lab.import.follows,
+            clusters: cluster_rows(lab),
+            report: LogReport::of(lab),
         }
     }
 }
@@ -52,9 +52,9 @@ pub struct ClusterRow {
 }
 
 /// The clusters of the imported log; empty unless it has several.
-pub(crate) fn cluster_rows(store: &Store) -> Vec<ClusterRow> {
-    let language = store.language;
-    let Some(log) = store.playback.log().filter(|log| log.clusters.len() > 1) else {
+pub(crate) fn cluster_rows(lab: &Lab) -> Vec<ClusterRow> {
+    let language = lab.player.language;
+    let Some(log) = lab.player.playback.log().filter(|log| log.clusters.len() > 1) else {
         return Vec::new();
     };
 
@@ -93,9 +93,9 @@ pub struct LogReport {
 }
 
 impl LogReport {
-    fn of(store: &Store) -> Option<Self> {
-        let trace = store.imported_trace()?;
-        let language = store.language;
+    fn of(lab: &Lab) -> Option<Self> {
+        let trace = lab.player.imported_trace()?;
+        let language = lab.player.language;
         (0 < trace.record_count()).then(|| Self {
             is_guessed: trace.is_guessed(),
             diagnosis: Diagnosis::of(trace, language),

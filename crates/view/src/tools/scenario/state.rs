@@ -1,8 +1,8 @@
 //! The text in the scenario editor.
 
-use crate::state::msg_class::{CHANGES, MsgClass, OPENS, RUN};
 use scenario::{ParseError, Verdict};
 use sim::BranchId;
+use view_player::{CHANGES, MsgClass, OPENS, RUN};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ScenarioState {

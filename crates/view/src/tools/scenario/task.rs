@@ -1,8 +1,9 @@
 //! The check of a task or a puzzle, for its author.
 
-use crate::state::embed::EmbedOptions;
-use crate::state::store::{Store, Toolbox};
 use scenario::{CHECKED_MOVES, Failure, Language, Solutions, SolvedLevel, text};
+use view_figure::Figure;
+use view_figure::embed::EmbedOptions;
+use view_player::PlayerTools;
 
 /// The result of a task's check.
 #[derive(Clone, Debug)]
@@ -41,7 +42,7 @@ impl TaskPreview {
 
 fn link(text: &str, language: Language) -> Option<String> {
     let options = (EmbedOptions::default(), Vec::new());
-    Store::embedded_with("", text, options, language, Toolbox::default()).link().ok()
+    Figure::open_with("", text, options, language, PlayerTools::default()).player().link().ok()
 }
 
 /// A failure with the text of its line. Share reformats the scenario, so a number would differ from the editor's.

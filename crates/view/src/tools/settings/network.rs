@@ -1,8 +1,7 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
-use crate::panel::cluster::faults::{self, FaultMark};
+use crate::state::lab::Lab;
 use crate::state::msg::Msg;
-use crate::state::store::Store;
 use crate::tools::settings::state::SettingsMsg;
 use raft::NodeId;
 use scenario::{print_value, rows, text};
@@ -10,6 +9,8 @@ use sim::{
     Duration, FaultKinds, LinkAction, LinkSelector, RandomFaults, RandomFaultsAction, Section,
     Setting, SettingValue, Settings,
 };
+use view_player::PlayerMsg;
+use view_player::panel::FaultMark;
 
 /// The network tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -104,34 +105,34 @@ pub(crate) fn link_setting_rows() -> impl Iterator<Item = &'static Setting> {
 }
 
 impl NetworkView {
-    pub(crate) fn of(store: &Store) -> Self {
-        let world = store.timeline().world();
-        let language = store.language;
+    pub(crate) fn of(lab: &Lab) -> Self {
+        let world = lab.player.timeline().world();
+        let language = lab.player.language;
         let servers: Vec<NodeId> = world.all_servers().iter().collect();
-        let chosen = selected_link(store);
+        let chosen = selected_link(lab);
         let row = |from: &NodeId| {
-            servers.iter().map(|to| (from != to).then(|| cell(store, *from, *to, chosen))).collect()
+            servers.iter().map(|to| (from != to).then(|| cell(lab, *from, *to, chosen))).collect()
         };
         let rows: Vec<Vec<Option<LinkCell>>> = servers.iter().map(row).collect();
         let all = || rows.iter().flatten().flatten();
         let differ = all().filter(|cell| !cell.value.is_empty()).count();
         let cut = all().filter(|cell| cell.is_cut).count();
         Self {
-            selected: chosen.map(|(from, to)| link_settings(store, from, to)),
+            selected: chosen.map(|(from, to)| link_settings(lab, from, to)),
             summary: text!(language, "network-tally", differ = differ, cut = cut),
             can_heal: world.allows(&LinkAction::Heal().into()).is_ok(),
-            random_faults: random_faults_view(store),
+            random_faults: random_faults_view(lab),
             servers,
             rows,
         }
     }
 }
 
-fn random_faults_view(store: &Store) -> RandomFaultsView {
-    let world = store.timeline().world();
-    let language = store.language;
+fn random_faults_view(lab: &Lab) -> RandomFaultsView {
+    let world = lab.player.timeline().world();
+    let language = lab.player.language;
     let (made, count) = world.random_faults();
-    let operation = random_faults(store);
+    let operation = random_faults(lab);
     let kind = |(position, id): (usize, &&'static str)| {
         let faults = operation.kinds.toggled(position);
         let msg = Msg::Settings(SettingsMsg::SetRandomFaults(RandomFaults {
@@ -145,14 +146,16 @@ fn random_faults_view(store: &Store) -> RandomFaultsView {
         is_on: made.is_some(),
         count: (0 < count).then(|| text!(language, "troubles", count = count)),
         every: operation.interval.to_string(),
-        switch: Msg::Act(if made.is_some() { RandomFaultsAction::Stop() } else { make }.into()),
+        switch: Msg::Player(PlayerMsg::Act(
+            if made.is_some() { RandomFaultsAction::Stop() } else { make }.into(),
+        )),
         kinds: FaultKinds::IDS.iter().enumerate().map(kind).collect(),
     }
 }
 
-fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> LinkCell {
-    let world = store.timeline().world();
-    let language = store.language;
+fn cell(lab: &Lab, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> LinkCell {
+    let world = lab.player.timeline().world();
+    let language = lab.player.language;
     let is_cut = !world.connects(from, to);
     let own = world.link_settings(from, to);
     let figure = own.first().map(|(_, value)| match value {
@@ -165,7 +168,7 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
         | SettingValue::Rules(_) => print_value(*value),
     });
     let figure = figure.unwrap_or_default();
-    let mark = faults::kind(world.link(from, to), world.settings());
+    let mark = view_player::panel::link_fault(world.link(from, to), world.settings());
     let mut name = format!("{from} → {to}: ");
     name += language.part(rows!("menu"), if is_cut { "cut" } else { "open" }, 0);
     for (setting, value) in own {
@@ -185,12 +188,12 @@ fn cell(store: &Store, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)
     }
 }
 
-fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
-    let world = store.timeline().world();
-    let language = store.language;
+fn link_settings(lab: &Lab, from: NodeId, to: NodeId) -> LinkSettingsView {
+    let world = lab.player.timeline().world();
+    let language = lab.player.language;
     let links = LinkSelector::one(from, to);
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
-    let wrong = store.settings.invalid.as_ref();
+    let wrong = lab.settings.invalid.as_ref();
     let setting = |setting: &'static Setting| {
         let value = setting.get(&settings);
         let wrong = wrong.filter(|(which, _)| *which == Some(setting));
@@ -214,8 +217,8 @@ fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
     LinkSettingsView {
         title: format!("{from} → {to}"),
         is_cut: world.is_cut(from, to),
-        open: Msg::Act(LinkAction::Restore(links).into()),
-        cut: Msg::Act(LinkAction::Cut(links).into()),
+        open: Msg::Player(PlayerMsg::Act(LinkAction::Restore(links).into())),
+        cut: Msg::Player(PlayerMsg::Act(LinkAction::Cut(links).into())),
         settings: link_setting_rows().map(setting).collect(),
         copy_targets: same
             .map(|same| {
@@ -229,16 +232,16 @@ fn link_settings(store: &Store, from: NodeId, to: NodeId) -> LinkSettingsView {
 }
 
 /// The selected link, or the first one.
-pub(super) fn selected_link(store: &Store) -> Option<(NodeId, NodeId)> {
-    let servers = store.timeline().world().all_servers();
+pub(super) fn selected_link(lab: &Lab) -> Option<(NodeId, NodeId)> {
+    let servers = lab.player.timeline().world().all_servers();
     let is_there = |link: &(NodeId, NodeId)| servers.contains(link.0) && servers.contains(link.1);
     let mut first = servers.iter();
-    store.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
+    lab.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
 }
 
 /// The faults that happen by themselves, or would.
-pub(super) fn random_faults(store: &Store) -> RandomFaults {
+pub(super) fn random_faults(lab: &Lab) -> RandomFaults {
     let default_faults = RandomFaults { interval: Duration::ms(500), kinds: FaultKinds::DEFAULT };
-    let (made, _) = store.timeline().world().random_faults();
-    made.or(store.settings.faults).unwrap_or(default_faults)
+    let (made, _) = lab.player.timeline().world().random_faults();
+    made.or(lab.settings.faults).unwrap_or(default_faults)
 }

@@ -1,7 +1,7 @@
 //! The sites of the next run: layouts to start from, and a field for each name, size and round trip.
 
 use super::state::{SiteField, SitesMsg};
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use raft::NodeSet;
 
 use scenario::{Language, Line, Profile, key, rows, text};
@@ -68,12 +68,12 @@ fn sizes(sites: &Sites) -> Vec<(&str, u8)> {
     sites.iter().map(|site| (site.name(), site.servers().len() as u8)).collect()
 }
 
-fn planned(store: &Store) -> Sites {
-    store.settings.sites.unwrap_or(store.timeline().world().settings().sites)
+fn planned(lab: &Lab) -> Sites {
+    lab.settings.sites.unwrap_or(lab.player.timeline().world().settings().sites)
 }
 
-pub(super) fn update(store: &mut Store, msg: SitesMsg) {
-    let old = planned(store);
+pub(super) fn update(lab: &mut Lab, msg: SitesMsg) {
+    let old = planned(lab);
     let new = match &msg {
         SitesMsg::Layout(position) => LAYOUTS.get(*position).map(Layout::sites),
         SitesMsg::Add => with_another(&old),
@@ -81,28 +81,28 @@ pub(super) fn update(store: &mut Store, msg: SitesMsg) {
         SitesMsg::Type(field, text) => with_value(&old, *field, text.trim()),
     };
 
-    store.settings.invalid_sites.retain(|(field, _)| match &msg {
+    lab.settings.invalid_sites.retain(|(field, _)| match &msg {
         SitesMsg::Type(typed, _) => field != typed,
         SitesMsg::Add => true,
         SitesMsg::Layout(_) | SitesMsg::Remove(_) => false,
     });
     if let Some(new) = new {
-        plan(store, new);
+        plan(lab, new);
     } else if let SitesMsg::Type(field, text) = msg {
-        store.settings.invalid_sites.push((field, text));
+        lab.settings.invalid_sites.push((field, text));
     }
 
     // Names can be valid only together, as when two sites swap theirs.
-    if let Some(renamed) = with_names(&planned(store), &store.settings.invalid_sites) {
-        store.settings.invalid_sites.retain(|(field, _)| !matches!(field, SiteField::Name(_)));
-        plan(store, renamed);
+    if let Some(renamed) = with_names(&planned(lab), &lab.settings.invalid_sites) {
+        lab.settings.invalid_sites.retain(|(field, _)| !matches!(field, SiteField::Name(_)));
+        plan(lab, renamed);
     }
 }
 
-fn plan(store: &mut Store, sites: Sites) {
-    store.settings.sites =
-        Some(sites).filter(|it| *it != store.timeline().world().settings().sites);
-    store.settings.planned.retain(|(setting, _)| sites.is_empty() || setting.name != "servers");
+fn plan(lab: &mut Lab, sites: Sites) {
+    lab.settings.sites =
+        Some(sites).filter(|it| *it != lab.player.timeline().world().settings().sites);
+    lab.settings.planned.retain(|(setting, _)| sites.is_empty() || setting.name != "servers");
 }
 
 /// The sites with all names among these typed values, if that is valid.
@@ -186,12 +186,12 @@ pub struct SitesView {
 }
 
 impl SitesView {
-    pub(super) fn of(store: &Store) -> Self {
-        let language = store.language;
-        let sites = planned(store);
+    pub(super) fn of(lab: &Lab) -> Self {
+        let language = lab.player.language;
+        let sites = planned(lab);
         let all: Vec<&Site> = sites.iter().collect();
         let input = |field, label, value| {
-            let invalid = store.settings.invalid_sites.iter().find(|(which, _)| *which == field);
+            let invalid = lab.settings.invalid_sites.iter().find(|(which, _)| *which == field);
             let text = invalid.map_or(value, |(_, typed)| typed.clone());
             SiteInput { field, label, text, error: invalid.map(|_| allowed(field, language)) }
         };
@@ -215,7 +215,7 @@ impl SitesView {
             sites: rows,
             round_trips: round_trips.collect(),
             can_add: with_another(&sites).is_some(),
-            warning: warning(store, &sites),
+            warning: warning(lab, &sites),
         }
     }
 }
@@ -231,15 +231,15 @@ fn allowed(field: SiteField, language: Language) -> String {
 }
 
 /// Real distances need real timeouts, which are an order of magnitude longer (§5.6).
-fn warning(store: &Store, sites: &Sites) -> Option<String> {
-    let settings = store.timeline().world().settings();
+fn warning(lab: &Lab, sites: &Sites) -> Option<String> {
+    let settings = lab.player.timeline().world().settings();
     if sites.is_empty() {
         return None;
     }
     if let Some(profile) = Profile::scaled_in(settings) {
-        let name = store.language.part(rows!("profile"), profile.real().id, 0);
+        let name = lab.player.language.part(rows!("profile"), profile.real().id, 0);
         return Some(text!(
-            store.language,
+            lab.player.language,
             "compare-scaled",
             profile = name,
             slower = profile.time_scale
@@ -248,5 +248,5 @@ fn warning(store: &Store, sites: &Sites) -> Option<String> {
 
     let round_trip = sites.longest_round_trip();
     let is_short = settings.election_timeout.min.0 < 5 * round_trip.0;
-    is_short.then(|| text!(store.language, "site-short-timeout", time = round_trip))
+    is_short.then(|| text!(lab.player.language, "site-short-timeout", time = round_trip))
 }

@@ -1,10 +1,10 @@
 //! The choices and the typed texts in the Settings, Network and Rules tabs.
 
-use crate::state::choice::RuleFilter;
-use crate::state::msg_class::{CHANGES, MsgClass, RUN};
 use raft::{NodeId, Rule};
 use scenario::Profile;
 use sim::{LinkSelector, RandomFaults, Setting, SettingValue, Sites};
+use view_player::choice::RuleFilter;
+use view_player::{CHANGES, MsgClass, RUN};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SettingsState {

@@ -1,11 +1,11 @@
 //! The settings tool, generated from the rows of settings.
 
-use crate::state::store::Store;
-use crate::state::user_code::is_reference_only;
+use crate::state::lab::Lab;
 use crate::tools::compare::view::{ChangeDraftView, compared_script, other_value};
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, print_value, rows, text};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
+use view_player::user_code::is_reference_only;
 
 /// The settings.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,44 +82,44 @@ impl SettingsView {
             .any(is_reference_only)
     }
 
-    pub(crate) fn of(store: &Store) -> Self {
-        let settings = next_run(store).settings;
+    pub(crate) fn of(lab: &Lab) -> Self {
+        let settings = next_run(lab).settings;
         let profile =
             Profile::of(&settings).filter(|it| it.successor.is_none() || it.time_scale > 1);
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
             // A new run always has the newest revision.
             let rows = rows.filter(|row| row.name != "revision");
-            let rows = rows.filter(|row| store.code().is_none() || !is_reference_only(row));
+            let rows = rows.filter(|row| lab.player.code().is_none() || !is_reference_only(row));
             let rows = rows.filter(|row| row.name != "servers" || settings.sites.is_empty());
-            let mut rows: Vec<RowView> = rows.map(|row| view(store, row, &settings)).collect();
+            let mut rows: Vec<RowView> = rows.map(|row| view(lab, row, &settings)).collect();
             if *section == Section::Cluster {
-                rows.push(seed(store));
+                rows.push(seed(lab));
             }
-            GroupView { name: store.language.part(rows!("section"), section.id(), 0), rows }
+            GroupView { name: lab.player.language.part(rows!("section"), section.id(), 0), rows }
         };
         let changed = Setting::ALL.iter().filter(|row| !row.is_default(&settings)).count();
         Self {
             profile,
             groups: SECTIONS.iter().map(group).filter(|it| !it.rows.is_empty()).collect(),
-            pending: pending_changes(store),
-            changed: (0 < changed).then(|| text!(store.language, "changed", count = changed)),
+            pending: pending_changes(lab),
+            changed: (0 < changed).then(|| text!(lab.player.language, "changed", count = changed)),
         }
     }
 }
 
-fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowView {
-    let language = store.language;
+fn view(lab: &Lab, setting: &'static Setting, settings: &Settings) -> RowView {
+    let language = lab.player.language;
     let id = setting.id();
     let value = setting.get(settings);
-    let wrong = store.settings.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
+    let wrong = lab.settings.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
     // Values for a new run are compared with this one, all others with the usual ones.
     let now = match setting.mutability {
         Mutability::Live => value,
-        Mutability::NewRun => setting.get(store.timeline().world().settings()),
+        Mutability::NewRun => setting.get(lab.player.timeline().world().settings()),
     };
     let was = if now == value { setting.default_value(settings) } else { now };
-    let chosen = store.compare.draft.as_ref().and_then(|open| open.change.setting());
+    let chosen = lab.compare.draft.as_ref().and_then(|open| open.change.setting());
     RowView {
         setting: Some(setting),
         name: language.part(rows!("setting"), &id, 0),
@@ -132,24 +132,24 @@ fn view(store: &Store, setting: &'static Setting, settings: &Settings) -> RowVie
         previous: (was != value && setting.bounds != Bounds::Rules)
             .then(|| (was, text!(language, "was", value = print_value(was)))),
         needs_new_run: setting.mutability == Mutability::NewRun,
-        hint: hint(store, setting, settings),
+        hint: hint(lab, setting, settings),
         comparable_change: Some(other_value(
             setting,
-            compared_script(&store.compare, &store.playback),
+            compared_script(&lab.compare, &lab.player.playback),
         )),
         draft: if chosen == Some(setting) {
-            ChangeDraftView::of(&store.compare, &store.playback, store.language)
+            ChangeDraftView::of(&lab.compare, &lab.player.playback, lab.player.language)
         } else {
             None
         },
     }
 }
 
-fn seed(store: &Store) -> RowView {
-    let language = store.language;
-    let now = store.timeline().branch().script().seed;
-    let seed = store.settings.seed.unwrap_or(now);
-    let wrong = store.settings.invalid.as_ref().filter(|(which, _)| which.is_none());
+fn seed(lab: &Lab) -> RowView {
+    let language = lab.player.language;
+    let now = lab.player.timeline().branch().script().seed;
+    let seed = lab.settings.seed.unwrap_or(now);
+    let wrong = lab.settings.invalid.as_ref().filter(|(which, _)| which.is_none());
     RowView {
         setting: None,
         name: language.part(rows!("setting"), "seed", 0),
@@ -167,31 +167,31 @@ fn seed(store: &Store) -> RowView {
     }
 }
 
-fn pending_changes(store: &Store) -> Vec<String> {
-    let language = store.language;
-    let now = store.timeline().world().settings();
-    let planned = store.settings.planned.iter().map(|(setting, value)| {
+fn pending_changes(lab: &Lab) -> Vec<String> {
+    let language = lab.player.language;
+    let now = lab.player.timeline().world().settings();
+    let planned = lab.settings.planned.iter().map(|(setting, value)| {
         let name = language.part(rows!("setting"), &setting.id(), 0);
         let (from, to) = (print_value(setting.get(now)), print_value(*value));
         text!(language, "waits", name = name, from = from, to = to)
     });
-    let seed = store.settings.seed.map(|to| {
+    let seed = lab.settings.seed.map(|to| {
         let name = language.part(rows!("setting"), "seed", 0);
         text!(
             language,
             "waits",
             name = name,
-            from = store.timeline().branch().script().seed,
+            from = lab.player.timeline().branch().script().seed,
             to = to
         )
     });
-    let sites = store.settings.sites.map(|_| text!(language, "waits-sites").to_owned());
+    let sites = lab.settings.sites.map(|_| text!(language, "waits-sites").to_owned());
     planned.chain(sites).chain(seed).collect()
 }
 
 /// A fact that the user who changes this setting should know. It forbids nothing.
-fn hint(store: &Store, setting: &Setting, settings: &Settings) -> Option<String> {
-    let language = store.language;
+fn hint(lab: &Lab, setting: &Setting, settings: &Settings) -> Option<String> {
+    let language = lab.player.language;
     let servers = settings.servers;
     match setting.name {
         "servers" if servers.is_multiple_of(2) => {

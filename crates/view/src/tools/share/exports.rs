@@ -1,9 +1,9 @@
 //! The shared run in every form that is a text or a file.
 
-use super::figure::Figure;
-use crate::state::store::Store;
-use crate::text::file_name;
+use super::figure::SharedFigure;
+use crate::state::lab::Lab;
 use html_escape::encode_double_quoted_attribute as escaped;
+use view_player::file_name;
 
 /// The page and the run in one file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,19 +21,19 @@ pub struct PageFile {
 impl PageFile {
     /// The page with the log that is shown, if one is.
     #[must_use]
-    pub fn of_log(store: &Store) -> Option<Self> {
-        let (name, text) = store.playback.log()?.export();
+    pub fn of_log(lab: &Lab) -> Option<Self> {
+        let (name, text) = lab.player.playback.log()?.export();
         Some(Self {
             name: format!("{}.html", if name.is_empty() { "raft-log" } else { &name }),
             run: String::new(),
-            home: home(store),
+            home: home(lab),
             log: Some((name, text)),
         })
     }
 }
 
-fn home(store: &Store) -> String {
-    let home = store.address.split('?').next().unwrap_or_default();
+fn home(lab: &Lab) -> String {
+    let home = lab.address.split('?').next().unwrap_or_default();
     if is_local(home) { String::new() } else { home.to_owned() }
 }
 
@@ -61,11 +61,10 @@ pub struct Exports {
 }
 
 impl Exports {
-    pub(super) fn of(store: &Store, figure: &Figure) -> Self {
-        let link =
-            store.shared_beginning().or_else(|| store.shared_link().ok()).unwrap_or_default();
-        let url = format!("{}#{link}", store.address);
-        let address = store.address.split('?').next().unwrap_or_default();
+    pub(super) fn of(lab: &Lab, figure: &SharedFigure) -> Self {
+        let link = lab.shared_beginning().or_else(|| lab.shared_link().ok()).unwrap_or_default();
+        let url = format!("{}#{link}", lab.address);
+        let address = lab.address.split('?').next().unwrap_or_default();
         let folder = folder(address);
         let name = file_name(&figure.title);
         let label = if figure.title.is_empty() { "Raft" } else { &figure.title };
@@ -76,12 +75,7 @@ impl Exports {
             frame_url: format!("{address}#{}", figure.fragment()),
             block: code_block(figure),
             markdown: if is_local(&url) { image } else { format!("[{image}]({url})") },
-            page: PageFile {
-                name: format!("{name}.html"),
-                run: link,
-                home: home(store),
-                log: None,
-            },
+            page: PageFile { name: format!("{name}.html"), run: link, home: home(lab), log: None },
             label: label.to_owned(),
             name,
             url,
@@ -107,7 +101,7 @@ impl Exports {
 }
 
 /// The script and the element. The link inside remains on a host that removes scripts.
-fn element(figure: &Figure, address: &str, folder: &str, label: &str) -> String {
+fn element(figure: &SharedFigure, address: &str, folder: &str, label: &str) -> String {
     let src = escaped(&format!("{address}#{}", figure.link)).into_owned();
     let title = escaped(label);
     let attributes = figure.attributes().into_iter();
@@ -120,7 +114,7 @@ fn element(figure: &Figure, address: &str, folder: &str, label: &str) -> String 
     )
 }
 
-fn code_block(figure: &Figure) -> String {
+fn code_block(figure: &SharedFigure) -> String {
     let mut options = figure.attributes();
     let mut text = String::new();
     if figure.needs_link {

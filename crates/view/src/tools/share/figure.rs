@@ -1,16 +1,15 @@
 //! The figure that is shared. The preview and every destination derive from it, so they cannot disagree.
 
-use super::player::figure_options;
-use crate::panel::timeline::tracks::range_title;
-use crate::state::choice::{Panel, Tab, Tool};
-use crate::state::embed::EmbedOptions;
-use crate::state::moment::EmbedMoment;
-use crate::state::store::Store;
-use crate::state::view_options::{pin_options, with_options};
-use crate::tools::algorithm::view::AlgorithmView;
+use crate::state::lab::Lab;
 use playback::Playback;
 use scenario::{Scenario, Text, ViewOption};
 use sim::Time;
+use view_figure::embed::EmbedOptions;
+use view_figure::{Figure, figure_options};
+use view_player::choice::{Panel, Tab, Tool};
+use view_player::panel::range_title;
+use view_player::tools::AlgorithmView;
+use view_player::{EmbedMoment, pin_options, with_options};
 
 /// The panels of a figure, from top to bottom.
 const ORDER: [Panel; 6] = [
@@ -42,7 +41,7 @@ pub enum FigureKind {
 
 /// A figure.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Figure {
+pub struct SharedFigure {
     /// The part of the run that it shows.
     pub kind: FigureKind,
     /// The run's title, or else the events of the range; may be empty.
@@ -59,39 +58,42 @@ pub struct Figure {
     pub(super) line: Option<String>,
 }
 
-impl Figure {
-    pub(super) fn of(store: &Store) -> Self {
-        let own_run = own_run(store);
-        let playback = own_run.as_ref().unwrap_or(&store.playback);
+impl SharedFigure {
+    pub(super) fn of(lab: &Lab) -> Self {
+        let own_run = own_run(lab);
+        let playback = own_run.as_ref().unwrap_or(&lab.player.playback);
         let beginning =
-            if store.shared_beginning().is_some() { playback.first_fragment() } else { None };
+            if lab.shared_beginning().is_some() { playback.first_fragment() } else { None };
         let scenario = match beginning.as_deref().map(scenario::open_built_in) {
             // The beginning of a goal lacks the author's attempt at it.
             Some(Ok(opened)) => Playback::open(opened.run).playback.scenario(),
-            Some(Err(_)) | None => reaching(store.with_code(playback.scenario()), playback.now()),
+            Some(Err(_)) | None => {
+                reaching(lab.player.with_code(playback.scenario()), playback.now())
+            }
         };
-        let kind = kind(store, &scenario);
-        let panels = panels(store, kind);
+        let kind = kind(lab, &scenario);
+        let panels = panels(lab, kind);
 
-        let mut title = scenario.title.read(store.language).to_owned();
+        let mut title = scenario.title.read(lab.player.language).to_owned();
         if let FigureKind::Range { from, until } = kind
             && title.is_empty()
             && from < until.time
         {
-            title = range_title(playback.history(), from, until, store.language);
+            title = range_title(playback.history(), from, until, lab.player.language);
         }
 
         let mut line = None;
         if panels.contains(&Panel::Algorithm) {
-            line = AlgorithmView::of_picture(store).and_then(|view| view.line_at_moment(store));
+            line = AlgorithmView::of_picture(&lab.player)
+                .and_then(|view| view.line_at_moment(&lab.player));
         }
 
         let link = match kind {
-            FigureKind::Range { .. } => link(store, playback, &panels),
+            FigureKind::Range { .. } => link(lab, playback, &panels),
             FigureKind::Lesson | FigureKind::Task => playback.first_fragment(),
             FigureKind::Plot => None,
         };
-        let link = link.or_else(|| store.shared_link().ok()).unwrap_or_default();
+        let link = link.or_else(|| lab.shared_link().ok()).unwrap_or_default();
         let has_view_options = is_second_run(playback) || playback.chosen_pins().is_some();
         let needs_link = has_view_options && matches!(kind, FigureKind::Range { .. });
         let line = line.map(|line| line.to_string());
@@ -117,7 +119,11 @@ impl Figure {
 
     /// The attributes of its element, and the options of its code block.
     pub(super) fn attributes(&self) -> Vec<(&'static str, String)> {
-        let names: Vec<&str> = self.panels.iter().map(|panel| panel.id()).collect();
+        self.attributes_with(&self.panels)
+    }
+
+    fn attributes_with(&self, panels: &[Panel]) -> Vec<(&'static str, String)> {
+        let names: Vec<&str> = panels.iter().map(|panel| panel.id()).collect();
         let panels = ("panels", names.join(","));
         let speed = ("speed", "auto".to_owned());
 
@@ -140,18 +146,17 @@ impl Figure {
         with_options(self.link.clone(), &figure_options(&self.panels, from, None))
     }
 
-    /// The player that a reader gets, from which the pictures are drawn. `lab` is the store that it was made from.
+    /// The figure that its reader gets, but with these panels.
     #[must_use]
-    pub fn player(&self, lab: &Store) -> Store {
+    pub fn open(&self, lab: &Lab, panels: &[Panel]) -> Figure {
         let mut options = EmbedOptions::default();
-        for (name, value) in self.attributes() {
+        for (name, value) in self.attributes_with(panels) {
             let result = options.set(name, &value);
             debug_assert_eq!(result, Ok(()), "{name}={value}");
         }
 
-        // A copy of the lab has reached the moment already, and can run user code.
-        let mut player = lab.for_picture();
-        player.dialogs.close();
+        // A copy of the lab's player has reached the moment already, and can run user code.
+        let mut player = lab.player.for_picture();
         match self.kind {
             FigureKind::Lesson | FigureKind::Task => player.open_fragment(&self.link),
             FigureKind::Range { .. } | FigureKind::Plot => {
@@ -161,27 +166,27 @@ impl Figure {
             }
         }
 
-        player.embed_in_place(options, &self.link);
-        player.playback.finish_seek();
-        player
+        let mut figure = Figure::around(player, &lab.address, &self.link, options);
+        figure.player_mut().playback.finish_seek();
+        figure
     }
 }
 
 /// The run of a figure, if it is not the lab's: the edited table, or the branch on screen without the lesson, the
 /// task or the comparison that is about another one.
-fn own_run(store: &Store) -> Option<Playback> {
-    if let Some(run) = store.edited_run() {
+fn own_run(lab: &Lab) -> Option<Playback> {
+    if let Some(run) = lab.edited_run() {
         return Some(run);
     }
 
-    let playback = &store.playback;
+    let playback = &lab.player.playback;
     let lesson = playback.lesson();
     let is_course = lesson.is_some_and(|lesson| lesson.name.is_some());
     let tells_of_both = lesson.is_some_and(|lesson| lesson.first_note_of_second_run().is_some());
     let is_other_run = is_second_run(playback) && !tells_of_both;
-    let is_attempt = store.is_task() && !store.shares_beginning();
+    let is_attempt = lab.is_task() && !lab.shares_beginning();
     let has_left_course = is_course && playback.lesson_is_left();
-    if store.code().is_some() || !(is_other_run || is_attempt || has_left_course) {
+    if lab.player.code().is_some() || !(is_other_run || is_attempt || has_left_course) {
         return None;
     }
 
@@ -203,81 +208,80 @@ fn is_second_run(playback: &Playback) -> bool {
     playback.pair().is_some_and(|pair| pair.is_changed)
 }
 
-fn kind(store: &Store, scenario: &Scenario) -> FigureKind {
-    let trials = &store.compare.trials;
-    if store.drawer.tool == Some(Tool::Compare)
-        && trials.origin.is_none()
-        && !trials.words.is_empty()
+fn kind(lab: &Lab, scenario: &Scenario) -> FigureKind {
+    let trials = &lab.compare.trials;
+    if lab.drawer.tool == Some(Tool::Compare) && trials.origin.is_none() && !trials.words.is_empty()
     {
         return FigureKind::Plot;
     }
-    if store.editor.is_some() {
+    if lab.editor.is_some() {
         return FigureKind::Range { from: Time::ZERO, until: EmbedMoment::default() };
     }
-    if store.code().is_none() && (scenario.is_interactive() || scenario.is_puzzle()) {
+    if lab.player.code().is_none() && (scenario.is_interactive() || scenario.is_puzzle()) {
         return FigureKind::Task;
     }
-    if store.shared_beginning().is_some() {
+    if lab.shared_beginning().is_some() {
         return FigureKind::Lesson;
     }
 
-    let until = store.exact_moment();
-    let from = store.share.from.unwrap_or_else(|| store.range_start());
+    let until = lab.player.exact_moment();
+    let from = lab.share.from.unwrap_or_else(|| lab.range_start());
     FigureKind::Range { from: from.min(until.time), until }
 }
 
 /// The link to this moment, with the view options that a player shows.
-fn link(store: &Store, playback: &Playback, panels: &[Panel]) -> Option<String> {
+fn link(lab: &Lab, playback: &Playback, panels: &[Panel]) -> Option<String> {
     let mut words = pin_options(playback);
     if is_second_run(playback) {
         words.push(ViewOption::SecondRun.name().to_owned());
     }
     if panels.contains(&Panel::Algorithm) {
-        words.extend(store.algorithm_option());
+        words.extend(lab.player.algorithm_option());
     }
     Some(with_options(playback.link().ok()?, &words))
 }
 
-fn panels(store: &Store, kind: FigureKind) -> Vec<Panel> {
+fn panels(lab: &Lab, kind: FigureKind) -> Vec<Panel> {
     let [cluster, logs, lesson] = [Panel::Cluster, Panel::Tab(Tab::Logs), Panel::Tab(Tab::Lesson)];
     if kind == FigureKind::Task {
         return vec![Panel::Stage];
     }
-    if let Some(panels) = &store.share.panels {
+    if let Some(panels) = &lab.share.panels {
         return panels.clone();
     }
 
     // The stage has a step's note as its caption.
-    let has_stage = store.fits_stage();
+    let has_stage = lab.fits_stage();
     if kind == FigureKind::Lesson {
         return if has_stage { vec![Panel::Stage, lesson] } else { vec![cluster, logs, lesson] };
     }
-    if store.algorithm_choice().is_some() && store.algorithm_option().is_some() {
+    if lab.player.algorithm_choice().is_some() && lab.player.algorithm_option().is_some() {
         return vec![Panel::Algorithm, logs];
     }
-    if store.is_at_step() {
+    if lab.is_at_step() {
         return if has_stage { vec![Panel::Stage] } else { vec![cluster, logs, lesson] };
     }
 
-    let offered = offered_panels(store, &[]);
-    let mut preferred = store.share.preferences.panels.clone().unwrap_or_default();
+    let offered = offered_panels(lab, &[]);
+    let mut preferred = lab.share.preferences.panels.clone().unwrap_or_default();
     preferred.retain(|panel| offered.contains(panel));
     if preferred.is_empty() { vec![cluster, logs] } else { preferred }
 }
 
 /// The panels to choose from, with those that are `chosen`.
-pub(super) fn offered_panels(store: &Store, chosen: &[Panel]) -> Vec<Panel> {
-    let has_notes = store.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
-    let has_algorithm = store.algorithm_option().is_some() || chosen.contains(&Panel::Algorithm);
-    let servers = store.timeline().world().servers().len();
+pub(super) fn offered_panels(lab: &Lab, chosen: &[Panel]) -> Vec<Panel> {
+    let has_notes = lab.player.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+    let has_algorithm =
+        lab.player.algorithm_option().is_some() || chosen.contains(&Panel::Algorithm);
+    let servers = lab.player.timeline().world().servers().len();
 
     let mut panels = Vec::new();
-    if servers <= crate::stage::StageSize::MAX_COLUMNS {
+    if servers <= view_player::stage::StageSize::MAX_COLUMNS {
         panels.push(Panel::Stage);
     }
     for panel in ORDER {
         match panel {
-            Panel::Tab(Tab::Lesson) if !has_notes || store.playback.lesson_is_left() => {}
+            Panel::Tab(Tab::Lesson) if !has_notes || lab.player.playback.lesson_is_left() => {}
             Panel::Tab(Tab::Why) if has_algorithm && !chosen.contains(&panel) => {
                 panels.push(Panel::Algorithm);
             }

@@ -1,12 +1,12 @@
 //! The range of a figure, on the band of the run's leaders.
 
-use crate::panel::clock::clock;
-use crate::panel::timeline::tracks::{MarkerKind, MarkerView, band, markers};
-use crate::state::store::Store;
-use crate::state::window::Window;
+use crate::state::lab::Lab;
+use playback::clock::clock;
 use raft::{NodeId, Term};
 use scenario::Scenario;
 use sim::{Duration, RoleKind, Time};
+use view_player::Window;
+use view_player::panel::{MarkerKind, MarkerView, band, markers};
 
 /// The range of a figure within its run.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,16 +42,16 @@ pub struct Leadership {
 
 impl RangeView {
     /// None if the run has no length.
-    pub(super) fn of(store: &Store, from: Time, until: Time) -> Option<Self> {
-        let last = last_time(store);
+    pub(super) fn of(lab: &Lab, from: Time, until: Time) -> Option<Self> {
+        let last = last_time(lab);
         if last == Time::ZERO {
             return None;
         }
 
         let window = Window { from: Time::ZERO, length: Duration(last.0 + 1) };
-        let branch = store.timeline().branch();
+        let branch = lab.player.timeline().branch();
         let mut leaderships = Vec::new();
-        for server in store.timeline().world().all_servers().iter() {
+        for server in lab.player.timeline().world().all_servers().iter() {
             for piece in band(server, branch.history(), window, branch.end().min(last)).pieces {
                 if piece.role == RoleKind::Leader {
                     let (term, from, to) = (piece.term, piece.from, piece.to);
@@ -68,7 +68,7 @@ impl RangeView {
             next_start = leadership.from;
         }
 
-        let mut markers = markers(store, window);
+        let mut markers = markers(&lab.player, window);
         markers.retain(|marker| marker.kind != MarkerKind::Election);
 
         // A slider has between 100 and 1,000 positions.
@@ -79,15 +79,15 @@ impl RangeView {
 }
 
 /// The last time that a range can reach. The last action may have consequences that were not played yet.
-pub(super) fn last_time(store: &Store) -> Time {
-    let now = store.exact_moment().time;
-    if let Some(last) = store.share.last_time {
+pub(super) fn last_time(lab: &Lab) -> Time {
+    let now = lab.player.exact_moment().time;
+    if let Some(last) = lab.share.last_time {
         return last.max(now);
     }
 
-    let playback = &store.playback;
+    let playback = &lab.player.playback;
     let last = playback.last_moment().max(now);
-    match store.timeline().branch().script().actions.last() {
+    match lab.player.timeline().branch().script().actions.last() {
         Some(timed) if playback.lesson().is_none() && !playback.is_manual_at(timed.at) => {
             last.max(timed.at + Scenario::AFTERMATH)
         }

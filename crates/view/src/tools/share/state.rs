@@ -1,7 +1,7 @@
 //! The choices in the Share dialog.
 
-use crate::state::choice::{Panel, Theme};
 use sim::Time;
+use view_player::choice::{Panel, Theme};
 
 /// The choices for the figure that is being shared. Each is none until the user or the address makes it.
 #[derive(Clone, Debug, Default)]

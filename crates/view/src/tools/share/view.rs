@@ -1,19 +1,19 @@
 //! The contents of the Share dialog.
 
 use super::exports::Exports;
-use super::figure::{Figure, FigureKind, offered_panels, reaching};
+use super::figure::{FigureKind, SharedFigure, offered_panels, reaching};
 use super::range::RangeView;
 use super::state::Destination;
-use crate::panel::clock::clock;
-use crate::state::choice::{Panel, Theme};
-use crate::state::store::Store;
+use crate::state::lab::Lab;
+use playback::clock::clock;
 use scenario::text;
+use view_player::choice::{Panel, Theme};
 
 /// The contents of the Share dialog.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShareView {
     /// The figure.
-    pub figure: Figure,
+    pub figure: SharedFigure,
     /// The text in the title's field; none if the run cannot be renamed.
     pub typed_title: Option<String>,
     /// The panels to choose from; empty if the figure has no choice.
@@ -49,31 +49,32 @@ pub struct ShareView {
 }
 
 impl ShareView {
-    pub(super) fn of(store: &Store) -> Self {
-        let has_beginning = store.editor.is_none()
-            && !store.is_asking()
-            && store.playback.first_fragment().is_some();
-        let has_screens = store.fits_stage() && !store.is_task();
-        let is_on_user_run =
-            !store.playback.lesson_is_left() && store.code().is_none() && store.editor.is_none();
+    pub(super) fn of(lab: &Lab) -> Self {
+        let has_beginning = lab.editor.is_none()
+            && !lab.is_asking()
+            && lab.player.playback.first_fragment().is_some();
+        let has_screens = lab.fits_stage() && !lab.is_task();
+        let is_on_user_run = !lab.player.playback.lesson_is_left()
+            && lab.player.code().is_none()
+            && lab.editor.is_none();
         let lesson =
-            if is_on_user_run { store.playback.lesson().and_then(|it| it.name) } else { None };
-        let draft = store.scenario.draft.as_ref();
+            if is_on_user_run { lab.player.playback.lesson().and_then(|it| it.name) } else { None };
+        let draft = lab.scenario.draft.as_ref();
 
-        let figure = Figure::of(store);
-        let exports = Exports::of(store, &figure);
-        let destinations = destinations(store, &figure);
-        let destination = destination(store, &destinations, &exports);
+        let figure = SharedFigure::of(lab);
+        let exports = Exports::of(lab, &figure);
+        let destinations = destinations(lab, &figure);
+        let destination = destination(lab, &destinations, &exports);
 
         let themes = themes(destination, figure.kind);
 
         let has_panels = matches!(figure.kind, FigureKind::Range { .. } | FigureKind::Lesson);
         let has_caption_choice =
             has_panels && destination.is_picture() && !figure.panels.contains(&Panel::Algorithm);
-        let can_rename = has_panels && lesson.is_none() && store.editor.is_none();
+        let can_rename = has_panels && lesson.is_none() && lab.editor.is_none();
         let range = match figure.kind {
-            FigureKind::Range { from, until } if store.editor.is_none() => {
-                RangeView::of(store, from, until.time)
+            FigureKind::Range { from, until } if lab.editor.is_none() => {
+                RangeView::of(lab, from, until.time)
             }
             FigureKind::Range { .. } | FigureKind::Lesson | FigureKind::Task | FigureKind::Plot => {
                 None
@@ -81,45 +82,45 @@ impl ShareView {
         };
 
         Self {
-            typed_title: if can_rename { Some(typed_title(store, &figure)) } else { None },
-            panels: if has_panels { offered_panels(store, &figure.panels) } else { Vec::new() },
+            typed_title: if can_rename { Some(typed_title(lab, &figure)) } else { None },
+            panels: if has_panels { offered_panels(lab, &figure.panels) } else { Vec::new() },
             range,
             destinations,
             destination,
-            theme: theme(store, destination, themes),
+            theme: theme(lab, destination, themes),
             themes,
             has_captions: if has_caption_choice {
-                Some(!store.share.preferences.hides_captions)
+                Some(!lab.share.preferences.hides_captions)
             } else {
                 None
             },
-            text: store.text_of(&reaching(store.scenario(), store.playback.now())),
-            opening_text: opening(store, figure.kind),
+            text: lab.text_of(&reaching(lab.scenario(), lab.player.playback.now())),
+            opening_text: opening(lab, figure.kind),
             figure,
             exports,
-            is_from_start: if has_beginning { Some(store.shares_beginning()) } else { None },
-            in_lab: if has_screens { Some(store.shares_lab()) } else { None },
+            is_from_start: if has_beginning { Some(lab.shares_beginning()) } else { None },
+            in_lab: if has_screens { Some(lab.shares_lab()) } else { None },
             has_draft: draft.is_some_and(|it| !it.is_applied || it.is_outdated),
-            has_walkthrough: store.has_walkthrough(),
+            has_walkthrough: lab.has_walkthrough(),
             lesson,
         }
     }
 }
 
-fn typed_title(store: &Store, figure: &Figure) -> String {
-    let title = || figure.scenario.title.read(store.language).to_owned();
-    store.share.typed_title.clone().unwrap_or_else(title)
+fn typed_title(lab: &Lab, figure: &SharedFigure) -> String {
+    let title = || figure.scenario.title.read(lab.player.language).to_owned();
+    lab.share.typed_title.clone().unwrap_or_else(title)
 }
 
 /// The destinations of a figure. A player has no engine for user code, and does not plot.
-fn destinations(store: &Store, figure: &Figure) -> Vec<Destination> {
-    let has_player = store.code().is_none() && figure.kind != FigureKind::Plot;
+fn destinations(lab: &Lab, figure: &SharedFigure) -> Vec<Destination> {
+    let has_player = lab.player.code().is_none() && figure.kind != FigureKind::Plot;
     Destination::ALL.into_iter().filter(|it| has_player || !it.is_live()).collect()
 }
 
-fn destination(store: &Store, offered: &[Destination], exports: &Exports) -> Destination {
+fn destination(lab: &Lab, offered: &[Destination], exports: &Exports) -> Destination {
     let default = if exports.is_local() { Destination::Slides } else { Destination::Web };
-    let wanted = store.share.preferences.destination.unwrap_or(default);
+    let wanted = lab.share.preferences.destination.unwrap_or(default);
     if offered.contains(&wanted) { wanted } else { Destination::Slides }
 }
 
@@ -134,27 +135,27 @@ fn themes(destination: Destination, kind: FigureKind) -> &'static [Theme] {
     }
 }
 
-fn theme(store: &Store, destination: Destination, offered: &[Theme]) -> Theme {
-    let default = if destination == Destination::Readme { Theme::System } else { store.theme };
-    let wanted = store.share.preferences.theme.unwrap_or(default);
+fn theme(lab: &Lab, destination: Destination, offered: &[Theme]) -> Theme {
+    let default = if destination == Destination::Readme { Theme::System } else { lab.theme };
+    let wanted = lab.share.preferences.theme.unwrap_or(default);
     match offered.first() {
         Some(_) if offered.contains(&wanted) => wanted,
         Some(first) => *first,
-        None => store.theme,
+        None => lab.theme,
     }
 }
 
 /// The sentence about the place at which the link opens.
-fn opening(store: &Store, kind: FigureKind) -> String {
-    let language = store.language;
+fn opening(lab: &Lab, kind: FigureKind) -> String {
+    let language = lab.player.language;
     if kind == FigureKind::Plot {
         return text!(language, "share-opens-plot").to_owned();
     }
 
-    let has_moment = store.shared_beginning().is_none() && store.editor.is_none();
-    let clock = clock(store.timeline().now());
+    let has_moment = lab.shared_beginning().is_none() && lab.editor.is_none();
+    let clock = clock(lab.player.timeline().now());
 
-    match (has_moment, store.is_task()) {
+    match (has_moment, lab.is_task()) {
         (true, true) => text!(language, "share-opens-task-at", clock = clock),
         (true, false) => text!(language, "share-opens-at", clock = clock),
         (false, true) => text!(language, "share-opens-task").to_owned(),

@@ -1,14 +1,15 @@
 //! The cluster over time, in small plots: as much of it as the timeline shows, up to now.
 
-use crate::geometry::shapes::TERM_COLOURS;
-use crate::panel::clock::{duration_text, moment_of};
-use crate::state::store::Store;
-use crate::text::words::Language;
+use crate::state::lab::Lab;
+use playback::clock::duration_text;
+use playback::clock::moment_of;
 use playback::failover::percentile_rank;
 use raft::Term;
 use scenario::text;
 use sim::{Duration, Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Time};
 use std::collections::BinaryHeap;
+use view_player::geometry::shapes::TERM_COLOURS;
+use view_player::words::Language;
 
 /// All plots. They have the same bars, and end at the same moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -178,9 +179,9 @@ fn round_up(value: u64) -> u64 {
 }
 
 impl MetricsView {
-    pub(crate) fn of(store: &Store) -> Self {
-        let now = store.timeline().now();
-        let (from, to) = (store.window.from, store.window.to());
+    pub(crate) fn of(lab: &Lab) -> Self {
+        let now = lab.player.timeline().now();
+        let (from, to) = (lab.player.window.from, lab.player.window.to());
         let bars = Bars::of(from, to, now);
         let end = bars.from + Duration(bars.bar.0.saturating_mul(Bars::MAX + 1));
         let to = to.max(bars.from + bars.bar).min(end);
@@ -190,17 +191,17 @@ impl MetricsView {
             now,
             bar: bars.bar,
             labels: [
-                text!(store.language, "metrics-bar", span = bars.bar),
+                text!(lab.player.language, "metrics-bar", span = bars.bar),
                 moment_of(bars.from, bars.bar),
                 moment_of(to, bars.bar),
             ],
             plots: vec![
-                elections(store, &bars),
-                messages(store, &bars, text!(store.language, "metrics-messages"), |_| 1, count),
-                messages(store, &bars, text!(store.language, "metrics-bytes"), bytes, kilobytes),
-                latency(store, &bars),
-                throughput(store, &bars),
-                syncs(store, &bars),
+                elections(lab, &bars),
+                messages(lab, &bars, text!(lab.player.language, "metrics-messages"), |_| 1, count),
+                messages(lab, &bars, text!(lab.player.language, "metrics-bytes"), bytes, kilobytes),
+                latency(lab, &bars),
+                throughput(lab, &bars),
+                syncs(lab, &bars),
             ],
         }
     }
@@ -241,9 +242,9 @@ fn kilobytes(value: u64) -> String {
     }
 }
 
-fn elections(store: &Store, bars: &Bars) -> Plot {
-    let record = store.timeline().record();
-    let changes = store.timeline().branch().history().changes();
+fn elections(lab: &Lab, bars: &Bars) -> Plot {
+    let record = lab.player.timeline().record();
+    let changes = lab.player.timeline().branch().history().changes();
     let first = changes.partition_point(|change| change.time < bars.from);
     let last = changes.partition_point(|change| change.record <= record);
     let shown = changes.get(first..last).unwrap_or_default();
@@ -262,20 +263,20 @@ fn elections(store: &Store, bars: &Bars) -> Plot {
     }
     let won: u64 = layers.iter().skip(1).map(|layer| all(&layer.values)).sum();
     let begun = layers.first().map_or(0, |layer| all(&layer.values));
-    let language = store.language;
+    let language = lab.player.language;
     let total = text!(language, "metrics-elections-all", begun = begun, won = won);
     plot(text!(language, "metrics-elections"), total, layers, count)
 }
 
 fn messages(
-    store: &Store,
+    lab: &Lab,
     bars: &Bars,
     name: &'static str,
     weight: fn(&Flight) -> u64,
     label: fn(u64) -> String,
 ) -> Plot {
-    let history = store.timeline().branch().history();
-    let record = store.timeline().record();
+    let history = lab.player.timeline().branch().history();
+    let record = lab.player.timeline().record();
     let numbers = history.sent_before(bars.from)..usize::MAX;
     let mut values = Series::MESSAGES.map(|_| vec![Some(0); bars.count]);
     for flight in history.sent(numbers).take_while(|flight| flight.record <= record) {
@@ -299,8 +300,8 @@ fn bytes(flight: &Flight) -> u64 {
 }
 
 /// Of the requests that were acknowledged: when, and how long each took.
-fn acknowledged(store: &Store, from: Time) -> impl Iterator<Item = (Time, u64)> {
-    let world = store.timeline().world();
+fn acknowledged(lab: &Lab, from: Time) -> impl Iterator<Item = (Time, u64)> {
+    let world = lab.player.timeline().world();
     let completed = world.completed_from(world.completed_before(from));
     completed.filter_map(|request| match &request.status {
         RequestStatus::Completed {
@@ -323,10 +324,10 @@ fn percentile(values: &[u64], of_hundred: usize) -> Option<u64> {
     values.get(percentile_rank(values.len(), of_hundred)).copied()
 }
 
-fn latency(store: &Store, bars: &Bars) -> Plot {
+fn latency(lab: &Lab, bars: &Bars) -> Plot {
     let mut every: Vec<u64> = Vec::new();
     let mut of_bar: Vec<Vec<u64>> = vec![Vec::new(); bars.count];
-    for (at, took) in acknowledged(store, bars.from) {
+    for (at, took) in acknowledged(lab, bars.from) {
         if let Some(those) = bars.place(at).and_then(|position| of_bar.get_mut(position)) {
             those.push(took);
             every.push(took);
@@ -345,27 +346,27 @@ fn latency(store: &Store, bars: &Bars) -> Plot {
         (Some(median), Some(tail)) => format!("{median}/{tail} ms"),
         _ => "–".to_owned(),
     };
-    plot(text!(store.language, "metrics-latency"), total, layers, describe)
+    plot(text!(lab.player.language, "metrics-latency"), total, layers, describe)
 }
 
-fn throughput(store: &Store, bars: &Bars) -> Plot {
-    let values = bars.count(acknowledged(store, bars.from).map(|(at, _)| (at, 1)));
+fn throughput(lab: &Lab, bars: &Bars) -> Plot {
+    let values = bars.count(acknowledged(lab, bars.from).map(|(at, _)| (at, 1)));
     let rate = |count: u64, duration: Duration| {
         let tenths = (u128::from(count) * 10_000_000 / u128::from(duration.0.max(1))) as u64;
         format!("{}.{}/s", tenths / 10, tenths % 10)
     };
-    let total = rate(all(&values), store.timeline().now().since(bars.from));
+    let total = rate(all(&values), lab.player.timeline().now().since(bars.from));
     let layers = vec![Layer { series: Series::Total, values }];
-    plot(text!(store.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
+    plot(text!(lab.player.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
 }
 
-fn syncs(store: &Store, bars: &Bars) -> Plot {
-    let history = store.timeline().branch().history();
-    let values = history.syncs(bars.from, store.timeline().record()).map(|at| (at, 1));
+fn syncs(lab: &Lab, bars: &Bars) -> Plot {
+    let history = lab.player.timeline().branch().history();
+    let values = history.syncs(bars.from, lab.player.timeline().record()).map(|at| (at, 1));
     let values = bars.count(values);
     let total = count(all(&values));
     let layers = vec![Layer { series: Series::Total, values }];
-    plot(text!(store.language, "metrics-syncs"), total, layers, count)
+    plot(text!(lab.player.language, "metrics-syncs"), total, layers, count)
 }
 
 #[cfg(test)]

@@ -1,12 +1,9 @@
 //! A server's full status.
 
-use crate::panel::Header;
-use crate::panel::clock::duration_text;
-use crate::panel::cluster::servers::waiting_for;
-use crate::state::selection::Selection;
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::tools::status::metrics::MetricsView;
 use playback::ServerState;
+use playback::clock::duration_text;
 use playback::messages::{entry, fault_label, network_labels};
 use raft::{NodeId, NodeSet, Role, Rule, Term};
 use scenario::counts::count_of;
@@ -14,6 +11,8 @@ use scenario::typography::{comma, parenthesized};
 use scenario::{Language, Metric, cost_of_one, described, rows, text};
 use sim::quorum::{VoterCount, is_running, reached_by, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
+use view_player::Selection;
+use view_player::panel::{Header, waiting_for};
 
 /// The status of one server.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,9 +78,9 @@ fn costs(world: &World, language: Language) -> Vec<(&'static str, String)> {
 
 impl StatusView {
     /// Of the server that was clicked, or the leader, or the first.
-    pub(crate) fn of(store: &Store) -> Option<Self> {
-        let world = store.timeline().world();
-        let chosen = match store.selected.selection {
+    pub(crate) fn of(lab: &Lab) -> Option<Self> {
+        let world = lab.player.timeline().world();
+        let chosen = match lab.player.selected.selection {
             Some(Selection::Server(id)) => Some(id),
             Some(Selection::Message(_) | Selection::Link(..) | Selection::Site(_)) | None => {
                 world.leader()
@@ -92,15 +91,15 @@ impl StatusView {
         Some(Self {
             servers: world.servers().iter().map(server_status).collect(),
             chosen: node.id(),
-            is_healthy: fault(world, server, store.language).is_none(),
-            facts: facts(store, server),
-            messages: messages(store, server),
-            peers: peers(store, server),
+            is_healthy: fault(world, server, lab.player.language).is_none(),
+            facts: facts(lab, server),
+            messages: messages(lab, server),
+            peers: peers(lab, server),
             entries: entries(server),
             rare: rare(world),
-            costs: costs(world, store.language),
-            metrics: MetricsView::of(store),
-            engine: Header::of(store).engine,
+            costs: costs(world, lab.player.language),
+            metrics: MetricsView::of(lab),
+            engine: Header::of(&lab.player).engine,
         })
     }
 
@@ -209,9 +208,9 @@ fn leader_fault(
     None
 }
 
-fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
-    let language = store.language;
-    let world = store.timeline().world();
+fn facts(lab: &Lab, server: &Server) -> Vec<(&'static str, String)> {
+    let language = lab.player.language;
+    let world = lab.player.timeline().world();
     let node = server.node();
     let tally = server.stats();
     let id = node.id();
@@ -240,7 +239,7 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
         ("commitIndex", summary.commit_index.to_string()),
         ("lastApplied", node.last_applied().to_string()),
         (text!(language, "status-log"), summary.last_index.to_string()),
-        (text!(language, "status-heard"), ago(store, last_contact)),
+        (text!(language, "status-heard"), ago(lab, last_contact)),
         (
             text!(language, "status-stood"),
             taken(&[Edge::StartsElection, Edge::NewElection, Edge::WinsPreVote]).to_string(),
@@ -259,28 +258,28 @@ fn facts(store: &Store, server: &Server) -> Vec<(&'static str, String)> {
     ]
 }
 
-fn messages(store: &Store, server: &Server) -> Vec<(&'static str, u32, u32)> {
+fn messages(lab: &Lab, server: &Server) -> Vec<(&'static str, u32, u32)> {
     let kinds = MessageKind::ALL.into_iter().map(|kind| {
         let (sent, received) = server.stats().messages(kind);
-        (store.language.part(rows!("message"), kind.id(), 0), sent, received)
+        (lab.player.language.part(rows!("message"), kind.id(), 0), sent, received)
     });
     kinds.filter(|(_, sent, received)| 0 < sent + received).collect()
 }
 
 /// The time since something was heard, as text.
-fn ago(store: &Store, last_contact: Option<Time>) -> String {
-    let now = store.timeline().now();
-    let text = |at| text!(store.language, "ago", span = duration_text(now.since(at)));
+fn ago(lab: &Lab, last_contact: Option<Time>) -> String {
+    let now = lab.player.timeline().now();
+    let text = |at| text!(lab.player.language, "ago", span = duration_text(now.since(at)));
     last_contact.map_or(NONE.to_owned(), text)
 }
 
-fn peers(store: &Store, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
+fn peers(lab: &Lab, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
     let Role::Leader(leader) = server.node().role() else { return Vec::new() };
     if server.role() == RoleKind::Down {
         return Vec::new();
     }
     let peer = |peer: &raft::Progress| {
-        let text = ago(store, server.stats().last_contact(peer.id));
+        let text = ago(lab, server.stats().last_contact(peer.id));
         (peer.id, peer.next_index.0, peer.match_index.0, text)
     };
     leader.peers.iter().map(peer).collect()

@@ -1,7 +1,7 @@
 //! The answers about the edited table.
 
 use super::state::{Analysis, Editor, RowAnswers};
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::tools::find::question::model::Answers;
 use playback::messages::table;
 use playback::messages::table::FailedElection;
@@ -17,24 +17,24 @@ const MAX_ENTRIES_AT_ONCE: usize = 80;
 
 impl Analysis {
     /// The answers to show now. If the store defers its work, a large table has only those that the last key left true.
-    pub(super) fn shown(store: &Store, editor: &Editor) -> Option<Rc<Self>> {
-        match &store.table_analysis {
-            Some(last) if last.is_for(editor, store.language) => Some(Rc::clone(last)),
-            Some(last) if Self::is_deferred(store, editor) => {
-                Some(Rc::new(last.interim(editor, store.language)))
+    pub(super) fn shown(lab: &Lab, editor: &Editor) -> Option<Rc<Self>> {
+        match &lab.table_analysis {
+            Some(last) if last.is_for(editor, lab.player.language) => Some(Rc::clone(last)),
+            Some(last) if Self::is_deferred(lab, editor) => {
+                Some(Rc::new(last.interim(editor, lab.player.language)))
             }
-            Some(_) | None => Self::of(store, editor).map(Rc::new),
+            Some(_) | None => Self::of(lab, editor).map(Rc::new),
         }
     }
 
     /// True if the answers are outdated, and the new ones wait for the paint.
-    pub(super) fn is_deferred(store: &Store, editor: &Editor) -> bool {
-        let Some(last) = &store.table_analysis else { return false };
+    pub(super) fn is_deferred(lab: &Lab, editor: &Editor) -> bool {
+        let Some(last) = &lab.table_analysis else { return false };
         let entries: usize = editor.rows().iter().map(|row| row.entries.len()).sum();
-        store.toolbox.defers_work
+        lab.player.defers_work
             && entries > MAX_ENTRIES_AT_ONCE
             && last.rows.len() == usize::from(editor.servers)
-            && !last.is_for(editor, store.language)
+            && !last.is_for(editor, lab.player.language)
     }
 
     fn is_for(&self, editor: &Editor, language: Language) -> bool {
@@ -67,9 +67,9 @@ impl Analysis {
         interim
     }
 
-    pub(super) fn of(store: &Store, editor: &Editor) -> Option<Self> {
-        let language = store.language;
-        let timeline = Timeline::new(store.edited_script()?);
+    pub(super) fn of(lab: &Lab, editor: &Editor) -> Option<Self> {
+        let language = lab.player.language;
+        let timeline = Timeline::new(lab.edited_script()?);
         let question = LogQuestions::of(&timeline).ok()?;
         let logs = &question.logs;
 

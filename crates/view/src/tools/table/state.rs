@@ -1,12 +1,12 @@
 //! The log editor: a table of terms, a cursor, and the keys that change them.
 
-use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use crate::tools::find::question::model::Answers;
 use core::num::NonZeroU8;
 use playback::{Playback, Visit};
 use raft::{NodeId, NodeSet};
 use scenario::{Language, Pasted, Scenario, TableReading, link};
 use sim::{InitialLogs, InitialRow, Script, Settings, Time};
+use view_player::{MsgClass, OPENS, RUN};
 
 /// A message to the log editor, or a question about an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]

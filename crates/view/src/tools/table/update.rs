@@ -1,7 +1,6 @@
 //! Editing the logs, and playing the runs that show an answer.
 
-use crate::state::notice::Notice;
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::state::work::Edit;
 use crate::tools::table::state::{Claim, Editor, InputError, PRESETS, TableMsg, note_of};
 use playback::OpenRequest;
@@ -10,24 +9,25 @@ use raft::NodeId;
 use scenario::{Pasted, Scenario, read_table, text};
 use sim::{InitialLogs, InitialRow, Timeline};
 use sim_search::{LogQuestions, LossAnswer, Occurrence};
+use view_player::Notice;
 
-pub(super) fn edit(store: &mut Store, edit: TableMsg) {
+pub(super) fn edit(lab: &mut Lab, edit: TableMsg) {
     if let TableMsg::Show(claim) = edit {
-        show_claim(store, claim);
-    } else if store.editor.is_some() {
-        edit_table(store, edit);
+        show_claim(lab, claim);
+    } else if lab.editor.is_some() {
+        edit_table(lab, edit);
     } else {
         match edit {
-            TableMsg::Open => open_editor(store),
+            TableMsg::Open => open_editor(lab),
             TableMsg::OpenInitial => {
-                let note = store.playback.lesson().map(|lesson| lesson.note_index);
-                store.seek(sim::Time::ZERO);
-                open_editor(store);
-                if let Some(editor) = &mut store.editor {
+                let note = lab.player.playback.lesson().map(|lesson| lesson.note_index);
+                lab.player.seek(sim::Time::ZERO);
+                open_editor(lab);
+                if let Some(editor) = &mut lab.editor {
                     editor.left_note = note;
                 }
             }
-            TableMsg::Select(server, index) => ask_about(store, server, index),
+            TableMsg::Select(server, index) => ask_about(lab, server, index),
             // All others need the editor.
             _ => {}
         }
@@ -35,17 +35,17 @@ pub(super) fn edit(store: &mut Store, edit: TableMsg) {
 }
 
 /// Handles a message to the open editor.
-fn edit_table(store: &mut Store, edit: TableMsg) {
-    let has_sites = !store.timeline().world().settings().sites.is_empty();
-    let Some(editor) = store.editor.as_deref_mut() else { return };
+fn edit_table(lab: &mut Lab, edit: TableMsg) {
+    let has_sites = !lab.player.timeline().world().settings().sites.is_empty();
+    let Some(editor) = lab.editor.as_deref_mut() else { return };
     let is_paste_box_open = editor.text.is_some();
     if matches!(
         edit,
         TableMsg::Preset(_) | TableMsg::Paste(_) | TableMsg::Choose(_) | TableMsg::Clear
     ) {
-        store.work.edit = Edit::Replace;
+        lab.work.edit = Edit::Replace;
     } else if edit != TableMsg::Close {
-        store.work.edit = Edit::Type;
+        lab.work.edit = Edit::Type;
     }
 
     match edit {
@@ -56,21 +56,21 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
         }
         TableMsg::Close => {
             if let Some(note) = editor.left_note {
-                store.playback.go_to_note(note);
+                lab.player.playback.go_to_note(note);
             }
-            store.editor = None;
+            lab.editor = None;
         }
-        TableMsg::Run => store.run_table(),
+        TableMsg::Run => lab.run_table(),
         TableMsg::Search => {
             let (server, index) = editor.cursor;
-            store.run_table();
-            ask_about(store, server, index);
+            lab.run_table();
+            ask_about(lab, server, index);
             let is_typed = false;
-            store.resume_search("search.loss", is_typed);
+            lab.resume_search("search.loss", is_typed);
         }
         TableMsg::Key(key) => {
             let result = editor.press(&key);
-            report(store, result);
+            report(lab, result);
         }
         TableMsg::Select(server, index) => editor.select(server, index),
         TableMsg::Preset(position) => {
@@ -78,14 +78,14 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
             editor.load(logs.split(' ').map(preset_row).collect());
         }
         TableMsg::Servers(_) if has_sites => {
-            let why = text!(store.language, "hint-sites-decide");
-            store.notices.show(Notice::Refused(why.to_owned()));
+            let why = text!(lab.player.language, "hint-sites-decide");
+            lab.player.notices.show(Notice::Refused(why.to_owned()));
         }
         TableMsg::Servers(count) => editor.set_servers(count),
         TableMsg::Clear => editor.load(vec![InitialRow::default(); editor.servers.into()]),
         TableMsg::Row(edit) => {
             let result = editor.edit_row(edit);
-            report(store, result);
+            report(lab, result);
         }
         TableMsg::Note(text) => {
             editor.note = text;
@@ -111,10 +111,10 @@ fn edit_table(store: &mut Store, edit: TableMsg) {
 }
 
 /// Shows why an input was not used, or removes the notice about an earlier one.
-fn report(store: &mut Store, result: Result<(), InputError>) {
-    let language = store.language;
+fn report(lab: &mut Lab, result: Result<(), InputError>) {
+    let language = lab.player.language;
     let why = match result {
-        Ok(()) => return store.notices.dismiss(),
+        Ok(()) => return lab.player.notices.dismiss(),
         Err(InputError::Term(text)) => {
             text!(language, "table-bad-term", max = u8::MAX, text = text)
         }
@@ -129,7 +129,7 @@ fn report(store: &mut Store, result: Result<(), InputError>) {
             )
         }
     };
-    store.notices.show(Notice::Refused(why));
+    lab.player.notices.show(Notice::Refused(why));
 }
 
 /// A log of a preset, which has one digit for each term.
@@ -139,79 +139,79 @@ fn preset_row(digits: &str) -> InitialRow {
 }
 
 /// Opens the editor with the current logs, or with empty ones if those do not fit.
-fn open_editor(store: &mut Store) {
-    let runs_user_code = store.code().is_some();
+fn open_editor(lab: &mut Lab) {
+    let runs_user_code = lab.player.code().is_some();
     if runs_user_code {
         // A user server always starts with an empty log.
-        let why = text!(store.language, "table-needs-core").to_owned();
-        store.notices.show(Notice::Refused(why));
+        let why = text!(lab.player.language, "table-needs-core").to_owned();
+        lab.player.notices.show(Notice::Refused(why));
         return;
     }
-    let world = store.timeline().world();
+    let world = lab.player.timeline().world();
     let servers = world.servers().len() as u8;
     let is_at_start = world.record().number == 0;
-    let (start, note) = match copy_logs(store.timeline()) {
+    let (start, note) = match copy_logs(lab.player.timeline()) {
         // The run's own table has more than the terms: commands, labels and roles.
         Some(_) if is_at_start => {
-            (world.settings().start, note_of(&store.playback.scenario(), store.language))
+            (world.settings().start, note_of(&lab.player.playback.scenario(), lab.player.language))
         }
         Some(copy) => (copy, String::new()),
         None => {
-            store.notices.show(Notice::NotCopied);
+            lab.player.notices.show(Notice::NotCopied);
             (InitialLogs::default(), String::new())
         }
     };
-    store.editor = Editor::new(start, servers).map(Box::new);
-    if let Some(editor) = &mut store.editor {
+    lab.editor = Editor::new(start, servers).map(Box::new);
+    if let Some(editor) = &mut lab.editor {
         // Nothing is typed yet, so closing the editor loses nothing.
         editor.is_copy = true;
         editor.note = note;
     }
-    store.player.pause();
-    store.dialogs.close();
-    store.selected.clear();
-    store.queried_entry = None;
-    store.group_draft = None;
-    store.drawer.tool = None;
+    lab.player.pace.pause();
+    lab.dialogs.close();
+    lab.player.selected.clear();
+    lab.player.queried_entry = None;
+    lab.player.group_draft = None;
+    lab.drawer.tool = None;
 }
 
 /// Asks about an entry; index 0 stands for a server whose log is empty. A second click on an entry deselects it.
-fn ask_about(store: &mut Store, server: NodeId, index: usize) {
-    let world = store.timeline().world();
+fn ask_about(lab: &mut Lab, server: NodeId, index: usize) {
+    let world = lab.player.timeline().world();
     let length = world.server(server).map_or(0, |it| it.node().log().last_index().0 as usize);
     let is_valid = if length == 0 { index == 0 } else { (1..=length).contains(&index) };
-    let is_selected = store.queried_entry == Some((server, index));
-    store.queried_entry = if is_valid && !is_selected { Some((server, index)) } else { None };
-    store.open_questions();
+    let is_selected = lab.player.queried_entry == Some((server, index));
+    lab.player.queried_entry = if is_valid && !is_selected { Some((server, index)) } else { None };
+    lab.open_questions();
 }
 
 /// Plays the run that shows an answer.
-fn show_claim(store: &mut Store, claim: Claim) {
-    let edited = store.edited_script().map(Timeline::new);
-    let Ok(question) = LogQuestions::of(edited.as_ref().unwrap_or(store.timeline())) else {
+fn show_claim(lab: &mut Lab, claim: Claim) {
+    let edited = lab.edited_script().map(Timeline::new);
+    let Ok(question) = LogQuestions::of(edited.as_ref().unwrap_or(lab.player.timeline())) else {
         return;
     };
-    let entry = store.editor.as_ref().map(|it| it.cursor).or(store.queried_entry);
+    let entry = lab.editor.as_ref().map(|it| it.cursor).or(lab.player.queried_entry);
     let Some(entry) = entry else { return };
-    let Some(scenario) = witness_scenario(store, &question, claim, entry) else { return };
+    let Some(scenario) = witness_scenario(lab, &question, claim, entry) else { return };
     // The history of a table starts from empty logs, and an edited table is another start.
     let continues_this_run = edited.is_none() && claim != Claim::ExtraRoles;
     if continues_this_run {
-        store.open_branch(scenario);
+        lab.open_branch(scenario);
     } else {
-        store.open_run(OpenRequest::scenario(scenario));
+        lab.open_run(OpenRequest::scenario(scenario));
     }
-    store.play_answer();
+    lab.play_answer();
 }
 
 /// The run that shows a claim about an entry, with its title, its first note and its last note.
 fn witness_scenario(
-    store: &Store,
+    lab: &Lab,
     question: &LogQuestions<'_>,
     claim: Claim,
     (server, index): (NodeId, usize),
 ) -> Option<Scenario> {
-    let language = store.language;
+    let language = lab.player.language;
     let (witness, texts) = match claim {
         Claim::ExtraRoles => {
             let Occurrence::Possible(witness) = question.occurrence() else { return None };

@@ -1,6 +1,6 @@
 //! The view model of the log editor.
 
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::tools::find::question::model::Answers;
 use crate::tools::table::state::{Analysis, Editor, RowAnswers};
 use playback::messages::paste;
@@ -64,10 +64,10 @@ pub struct EditorRow {
 const MIN_COLUMNS: usize = 8;
 
 impl EditorView {
-    pub(crate) fn of(store: &Store, editor: &Editor) -> Option<Self> {
-        let language = store.language;
-        let analysis = Analysis::shown(store, editor)?;
-        let servers = store.edited_script()?.settings.all_servers();
+    pub(crate) fn of(lab: &Lab, editor: &Editor) -> Option<Self> {
+        let language = lab.player.language;
+        let analysis = Analysis::shown(lab, editor)?;
+        let servers = lab.edited_script()?.settings.all_servers();
 
         let mut rows = Vec::new();
         for ((id, stated), answers) in servers.iter().zip(editor.rows()).zip(&analysis.rows) {
@@ -82,7 +82,7 @@ impl EditorView {
             rows,
             columns: (longest + 1).clamp(MIN_COLUMNS, InitialLogs::MAX_ENTRIES),
             cursor: editor.cursor,
-            is_interim: Analysis::is_deferred(store, editor),
+            is_interim: Analysis::is_deferred(lab, editor),
             is_possible: analysis.is_possible,
             verdict: analysis.verdict.clone(),
             marked: analysis.marked.clone(),

@@ -1,10 +1,10 @@
 //! The cluster that a study is about, for a screen on which the plot covers it.
 
-use crate::panel::chrome::header::other_settings;
 use raft::{NodeId, NodeSet};
 use scenario::typography::{colon, comma};
 use scenario::{Language, text};
 use sim::{Settings, Sites};
+use view_player::panel::other_settings;
 
 /// The servers and the sites with which each run of a study starts.
 #[derive(Clone, Debug, PartialEq, Eq)]

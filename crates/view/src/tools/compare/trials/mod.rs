@@ -4,7 +4,7 @@
 //! `sync.rs` then brings the results and the workers in line, so Undo, Back and a reload need nothing of their own.
 
 pub(crate) mod deployment;
-pub(crate) mod player;
+pub(crate) mod lab;
 pub(crate) mod state;
 pub(super) mod sync;
 pub(super) mod update;

@@ -1,13 +1,13 @@
 //! The state of a comparison over many runs.
 
 use super::worker::TrialBatch;
-use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use playback::Visit;
-use playback::failover::{Bracket, Measure, Obstacle, Study};
+use playback::failover::{Measure, Obstacle, Study};
 use playback::messages::failover::{Example, Report};
 use scenario::{Language, UnrealProfile};
-use sim::{BranchId, Script, Time, Timeline};
+use sim::{Script, Time};
 use std::rc::Rc;
+use view_player::{MsgClass, OPENS, RUN};
 
 /// A message about the comparison over many runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,8 +65,6 @@ pub(crate) struct TrialsState {
     pub(crate) words: Vec<String>,
     /// The user's run, while one of its trials is open.
     pub(crate) origin: Option<Box<Visit>>,
-    /// The measured period of the open trial.
-    pub(crate) bracket: Option<Bracket>,
     pub(crate) results: Option<Box<Results>>,
     /// The number of the latest task. Batches of another are ignored.
     pub(super) task_number: u32,
@@ -108,12 +106,7 @@ pub(super) enum Work {
 impl TrialsState {
     /// The same options and results beside a run that is no trial.
     pub(crate) fn for_another_run(self) -> Self {
-        Self { origin: None, bracket: None, shows_choices: false, ..self }
-    }
-
-    /// The measured period, unless the user has left the branch in which it was measured.
-    pub(crate) fn shown_bracket(&self, timeline: &Timeline) -> Option<Bracket> {
-        if timeline.current() == BranchId(0) { self.bracket } else { None }
+        Self { origin: None, shows_choices: false, ..self }
     }
 
     /// The study, if the tool shows many runs.

@@ -2,53 +2,52 @@
 
 use super::state::{Refusal, Results, TrialsState, Work};
 use super::worker::{TrialBatch, TrialTask};
-use crate::state::choice::Tool;
 use crate::state::effect::Effect;
-use crate::state::notice::Notice;
-use crate::state::store::Store;
-use crate::state::tool_id::ToolId;
+use crate::state::lab::Lab;
+use crate::state::msg::Msg;
 use playback::failover::{Options, Study};
 use playback::messages::failover::Report;
 use scenario::{Comparison, Language, UnrealProfile};
 use std::rc::Rc;
+use view_player::Notice;
+use view_player::choice::Tool;
 
 /// Updates the results, and starts or stops the workers. They run only while their results are shown.
-pub(in crate::tools::compare) fn sync(store: &mut Store) -> Option<Effect> {
+pub(in crate::tools::compare) fn sync(lab: &mut Lab) -> Option<Effect> {
     // The page drops the effects of a tool that it is still installing. The waiting message follows at once.
-    if store.toolbox.waiting.iter().any(|(id, _)| *id == ToolId::Compare) {
+    if lab.toolbox.waiting().any(|msg| matches!(msg, Msg::Compare(_) | Msg::Trials(_))) {
         return None;
     }
 
-    let is_shown = store.shown_tool() == Some(Tool::Compare)
-        && store.embedded.is_none()
-        && !store.compare.trials.words.is_empty();
+    let is_shown = lab.shown_tool() == Some(Tool::Compare) && !lab.compare.trials.words.is_empty();
 
     // The moment that a link is still seeking can be the end of its scenario.
-    if is_shown && !store.is_seeking() {
-        update_study(store);
+    if is_shown && !lab.player.is_seeking() {
+        update_study(lab);
     }
-    if let Some(results) = &mut store.compare.trials.results
+    if let Some(results) = &mut lab.compare.trials.results
         && is_shown
     {
-        results.update_report(store.language);
+        results.update_report(lab.player.language);
     }
-    store.compare.trials.update_workers(is_shown)
+    lab.compare.trials.update_workers(is_shown)
 }
 
 /// Plans the study again if its options or its script have changed. Trials of an unchanged plan are kept.
-fn update_study(store: &mut Store) {
-    let state = &mut store.compare.trials;
+fn update_study(lab: &mut Lab) {
+    let state = &mut lab.compare.trials;
     let old = state.results.take();
     let (scenario, written_end) = match state.origin.as_ref().and_then(|visit| visit.scenario()) {
         Some(scenario) => (scenario, old.as_ref().and_then(|old| old.written_end)),
-        None => {
-            (store.playback.scenario(), store.playback.lesson().map(|lesson| lesson.scenario.end))
-        }
+        None => (
+            lab.player.playback.scenario(),
+            lab.player.playback.lesson().map(|lesson| lesson.scenario.end),
+        ),
     };
 
     let (mut options, invalid) = Options::from_words(&state.words);
     if let Some(word) = invalid.first() {
-        store.notices.show(Notice::BadViewOption((*word).to_owned()));
+        lab.player.notices.show(Notice::BadViewOption((*word).to_owned()));
     }
     if let Some(results) = old.as_ref().filter(|old| old.words == state.words) {
         if results.script == scenario.script && results.written_end == written_end {
@@ -68,7 +67,7 @@ fn update_study(store: &mut Store) {
 
     // A stored run has an earlier revision than its text, and keeps its plot.
     let revision = scenario.script.settings.revision;
-    let text = store.scenario.user_text.as_deref().filter(|text| {
+    let text = lab.scenario.user_text.as_deref().filter(|text| {
         scenario::parse(text).is_ok_and(|own| own.script.settings.revision == revision)
     });
     let mut study = match text.and_then(UnrealProfile::in_text) {

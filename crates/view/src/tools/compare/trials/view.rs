@@ -2,13 +2,13 @@
 
 use super::deployment::Deployment;
 use super::state::{Refusal, TrialsMsg, Work};
-use crate::drawing::PlotPoint;
-use crate::state::choice::Theme;
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use playback::failover::{Measure, Options, Study};
 use playback::messages::failover::{Example, Report, exact_time, grouped, obstacle_reason};
 use scenario::{Language, link, text};
 use std::rc::Rc;
+use view_player::choice::Theme;
+use view_player::drawing::PlotPoint;
 
 /// The part of the Compare tool that is about many runs.
 #[derive(Clone, Debug, PartialEq)]
@@ -65,10 +65,10 @@ pub struct TrialProgress {
 }
 
 impl TrialsView {
-    pub(crate) fn of(store: &Store) -> Self {
-        let state = &store.compare.trials;
+    pub(crate) fn of(lab: &Lab) -> Self {
+        let state = &lab.compare.trials;
         let (options, _) = Options::from_words(&state.words);
-        let language = store.language;
+        let language = lab.player.language;
         let refusal = state.results.as_ref().and_then(|results| results.study.as_ref().err());
         let (obstacle, correction) = match refusal {
             None => (None, None),
@@ -81,38 +81,34 @@ impl TrialsView {
             }
         };
 
-        let seed = store.timeline().branch().script().seed;
+        let seed = lab.player.timeline().branch().script().seed;
         Self {
             label: text!(language, "trials-many", count = grouped(options.seeds as usize)),
             is_on: !state.words.is_empty(),
             open_seed: if state.origin.is_some() { Some(seed) } else { None },
             obstacle,
             correction,
-            study: StudyView::of(store),
+            study: StudyView::of(lab),
         }
     }
 }
 
 impl StudyView {
-    fn of(store: &Store) -> Option<Self> {
-        let state = &store.compare.trials;
+    fn of(lab: &Lab) -> Option<Self> {
+        let state = &lab.compare.trials;
         let study = state.study()?;
         let results = state.results.as_ref()?;
         let (_, report) = results.report.as_ref()?;
         Some(Self {
-            deployment: Deployment::of(&study.original.settings, store.language),
+            deployment: Deployment::of(&study.original.settings, lab.player.language),
             report: Rc::clone(report),
             has_answer: !study.series[0].trials.is_empty(),
-            progress: TrialProgress::of(study, results.work, store.language),
+            progress: TrialProgress::of(study, results.work, lab.player.language),
             site: study.options.site,
-            open_point: if state.origin.is_some() {
-                open_point(store, study, report)
-            } else {
-                None
-            },
+            open_point: if state.origin.is_some() { open_point(lab, study, report) } else { None },
             shows_choices: state.shows_choices,
             can_add: study.options.changes.len() < Options::MAX_CHANGES,
-            theme: store.theme,
+            theme: lab.theme,
             first_seed: study.original.seed,
         })
     }
@@ -138,8 +134,8 @@ impl StudyView {
 }
 
 /// The point whose trial has the script that is shown.
-fn open_point(store: &Store, study: &Study, report: &Report) -> Option<PlotPoint> {
-    let script = store.timeline().branch().script();
+fn open_point(lab: &Lab, study: &Study, report: &Report) -> Option<PlotPoint> {
+    let script = lab.player.timeline().branch().script();
     let position = usize::try_from(script.seed.wrapping_sub(study.original.seed)).ok()?;
     let curve = study.variants().iter().position(|series| {
         let text = series.trials.get(position).and_then(|trial| trial.link.as_ref());
@@ -148,7 +144,7 @@ fn open_point(store: &Store, study: &Study, report: &Report) -> Option<PlotPoint
 
     // A row of the steps can open another outage than the plotted one.
     let plotted = study.series[curve].trials[position].bracket(Measure::Failover);
-    let shown = store.compare.trials.bracket;
+    let shown = lab.player.bracket;
     if report.plot.measure == Measure::Failover && shown.is_some() && shown != plotted {
         return None;
     }

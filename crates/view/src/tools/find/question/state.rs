@@ -1,10 +1,10 @@
 //! The searches about the moment that is shown.
 
-use crate::state::msg_class::{MsgClass, OPENS, RUN};
 use crate::tools::find::question::story::Story;
 use crate::tools::find::question::worker::SearchProgress;
 use sim::BranchId;
 use sim_search::{Goal, Report};
+use view_player::{MsgClass, OPENS, RUN};
 
 /// A message about a question.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,9 +40,6 @@ impl SearchMsg {
         }
     }
 }
-
-/// The lesson on Figure 8.
-pub(crate) const FIGURE_8: &str = "old-entry";
 
 /// One search.
 #[derive(Clone, Debug)]

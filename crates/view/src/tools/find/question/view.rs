@@ -1,6 +1,6 @@
 //! The answer of the searches to one question.
 
-use crate::state::store::Store;
+use crate::state::lab::Lab;
 use crate::tools::find::question::model::{SearchButton, SearchView};
 use crate::tools::find::question::story::Story;
 use playback::messages::{search, table};
@@ -104,12 +104,12 @@ impl SearchView {
         }
     }
 
-    pub(crate) fn of(store: &Store, goal: Goal) -> Self {
-        let timeline = store.timeline();
-        let language = store.language;
-        match store.searches.of(goal) {
+    pub(crate) fn of(lab: &Lab, goal: Goal) -> Self {
+        let timeline = lab.player.timeline();
+        let language = lab.player.language;
+        match lab.searches.of(goal) {
             Some(it) => {
-                Self::answered(timeline, goal, (&it.report, store.searches.runs(goal)), language)
+                Self::answered(timeline, goal, (&it.report, lab.searches.runs(goal)), language)
             }
             None => Self::unanswered(timeline, goal, language),
         }

@@ -1,23 +1,23 @@
 //! The plots agree with the run, bar by bar.
 
 use super::*;
-use crate::state::choice::Theme;
-use crate::state::msg::Msg;
+use view_player::PlayerMsg;
+use view_player::choice::Theme;
 
-fn shown(store: &Store) -> MetricsView {
-    MetricsView::of(store)
+fn shown(lab: &Lab) -> MetricsView {
+    MetricsView::of(lab)
 }
 
 /// A cluster that wrote ten values, one after the other.
-fn busy() -> Store {
-    let mut store = Store::open("https://example.org/", "", Language::ENGLISH, Theme::System);
+fn busy() -> Lab {
+    let mut lab = Lab::open("https://example.org/", "", Language::ENGLISH, Theme::System);
     for value in 0..10 {
-        store.dispatch(Msg::Seek(Time::ms(700 + 100 * value)));
-        store.dispatch(Msg::TypeRequest(format!("put x {value}")));
-        store.dispatch(Msg::SendRequest);
+        lab.dispatch(PlayerMsg::Seek(Time::ms(700 + 100 * value)));
+        lab.dispatch(PlayerMsg::TypeRequest(format!("put x {value}")));
+        lab.dispatch(PlayerMsg::SendRequest);
     }
-    store.dispatch(Msg::Seek(Time::ms(2_000)));
-    store
+    lab.dispatch(PlayerMsg::Seek(Time::ms(2_000)));
+    lab
 }
 
 fn sum(plot: &Plot, series: impl Fn(Series) -> bool) -> u64 {
@@ -27,10 +27,10 @@ fn sum(plot: &Plot, series: impl Fn(Series) -> bool) -> u64 {
 
 #[test]
 fn every_plot_counts_what_happened_up_to_now() {
-    let store = busy();
-    let view = shown(&store);
+    let lab = busy();
+    let view = shown(&lab);
     assert_eq!((view.from, view.now), (Time::ZERO, Time::ms(2_000)));
-    let history = store.timeline().branch().history();
+    let history = lab.player.timeline().branch().history();
     let [elections, messages, bytes, latency, throughput, syncs] = &*view.plots else { panic!() };
 
     let taken = |edge| history.changes().iter().filter(|change| change.edge == Some(edge)).count();
@@ -55,7 +55,8 @@ fn every_plot_counts_what_happened_up_to_now() {
     // The median of a bar is no greater than its 99th of a hundred.
     let [tail, median] = &*latency.layers else { panic!() };
     assert!(tail.values.iter().zip(&median.values).all(|(tail, median)| median <= tail));
-    let written = store.timeline().world().servers().iter().map(|server| server.disk().syncs());
+    let written =
+        lab.player.timeline().world().servers().iter().map(|server| server.disk().syncs());
     assert_eq!(sum(syncs, |_| true), written.sum::<u64>());
     for plot in &view.plots {
         let highest = plot.layers.iter().flat_map(|layer| &layer.values).flatten().max();
@@ -65,15 +66,15 @@ fn every_plot_counts_what_happened_up_to_now() {
 
 #[test]
 fn plots_end_now_and_not_where_the_run_is_known() {
-    let mut store = busy();
-    store.dispatch(Msg::Seek(Time::ms(1_050)));
-    let view = shown(&store);
+    let mut lab = busy();
+    lab.dispatch(PlayerMsg::Seek(Time::ms(1_050)));
+    let view = shown(&lab);
     assert_eq!(view.now, Time::ms(1_050));
     let throughput = &view.plots[4];
     let asked = [700, 800, 900, 1_000].len() as u64;
     assert!((asked - 1..=asked).contains(&sum(throughput, |_| true)), "{}", throughput.total);
-    let sent = store.timeline().branch().history().flights();
-    let sent = sent.filter(|flight| flight.record <= store.timeline().record()).count();
+    let sent = lab.player.timeline().branch().history().flights();
+    let sent = sent.filter(|flight| flight.record <= lab.player.timeline().record()).count();
     assert_eq!(sum(&view.plots[1], |_| true), sent as u64);
     let bars = view.now.since(view.from).0 / view.bar.0 + 1;
     for plot in &view.plots {
@@ -83,7 +84,7 @@ fn plots_end_now_and_not_where_the_run_is_known() {
 
 #[test]
 fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
-    let mut store = busy();
+    let mut lab = busy();
     let values = |view: &MetricsView| -> Vec<(Time, u64)> {
         let of = |layer: &Layer| layer.values.clone();
         let layers: Vec<_> = view.plots[1].layers.iter().map(of).collect();
@@ -91,9 +92,9 @@ fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
         let at = |bar: usize| view.from + Duration(view.bar.0 * bar as u64);
         (0..layers[0].len()).map(|position| (at(position), bar(position))).collect()
     };
-    let before = shown(&store);
-    store.dispatch(Msg::Pan(0.13));
-    let after = shown(&store);
+    let before = shown(&lab);
+    lab.dispatch(PlayerMsg::Pan(0.13));
+    let after = shown(&lab);
     assert_eq!(before.bar, after.bar);
     assert_eq!(after.from.0 % after.bar.0, 0);
     assert!(before.from < after.from);
@@ -103,10 +104,10 @@ fn a_bar_keeps_what_is_in_it_while_the_window_moves() {
 
 #[test]
 fn an_hour_and_a_moment_have_few_bars() {
-    let mut store = busy();
+    let mut lab = busy();
     for factor in [0.001, 0.001, 1e9, 1e9] {
-        store.dispatch(Msg::ZoomAt(factor, Time::ms(1_000)));
-        let view = shown(&store);
+        lab.dispatch(PlayerMsg::ZoomAt(factor, Time::ms(1_000)));
+        let view = shown(&lab);
         assert!(view.plots.iter().all(|plot| plot.layers[0].values.len() <= 49));
         assert!(0 < view.bar.0 && view.from < view.to);
     }

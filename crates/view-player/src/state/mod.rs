@@ -1,0 +1,30 @@
+//! The player's state, its messages, and the types of both.
+
+pub mod choice;
+pub(crate) mod clip;
+pub mod console;
+pub(crate) mod details;
+mod export;
+mod extent;
+pub(crate) mod groups;
+pub(crate) mod headline;
+pub(crate) mod layout;
+pub(crate) mod lost_write;
+pub(crate) mod moment;
+pub(crate) mod msg;
+pub(crate) mod msg_class;
+pub(crate) mod notice;
+pub(crate) mod pace;
+pub(crate) mod player;
+pub(crate) mod request;
+pub(crate) mod selection;
+pub(crate) mod shown;
+pub(crate) mod stage;
+pub(crate) mod stage_size;
+pub(crate) mod surroundings;
+pub(crate) mod toolbox;
+pub mod user_code;
+pub(crate) mod versions;
+pub(crate) mod view_options;
+pub(crate) mod window;
+pub(crate) mod writes;

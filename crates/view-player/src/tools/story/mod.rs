@@ -1,0 +1,19 @@
+//! The rows of the story in Why, their reasons, and the walkthrough.
+
+pub(crate) mod state;
+mod update;
+pub(crate) mod view;
+
+use crate::state::msg::PlayerMsg;
+use crate::state::player::{Handler, Player};
+
+#[derive(Debug)]
+pub(super) struct Story;
+
+impl Handler for Story {
+    fn handle(&self, player: &mut Player, msg: PlayerMsg) {
+        if let PlayerMsg::Story(msg) = msg {
+            player.handle_story_msg(msg);
+        }
+    }
+}
