@@ -1,7 +1,7 @@
-//! The page: the view model of `view`, drawn with Yew, and the connection to the browser.
+//! The page: the view models, drawn with Yew, and the connection to the browser.
 //!
-//! Down go plain values, up goes one callback: a [`view_player::PlayerMsg`] changes the
-//! [`view::Lab`], a `Page` says what there is to show, and `page` draws it, panel by panel.
+//! Down go plain values, up goes one callback. `page` is the root of the [`view::Lab`], and `figure` that of an embed.
+//! `player` and `panel` have what both draw.
 
 #![cfg(target_arch = "wasm32")]
 #![allow(

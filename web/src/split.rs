@@ -7,7 +7,7 @@
 //! | `figure` | an embed with its styles (`web/styles/figure.css`) | in a frame, or for `?embed` |
 //! | `lab` | the lab and the lesson view. It shares the player with `figure` | for a link; behind the first screen; for an embed's tool |
 //! | `card` | the card with its styles (`web/styles/card`), the story's rows and the forecast: the part of the player that its first frame does not need | right after `figure` or `lab` |
-//! | `dialogs` | the small dialogs, the timeline's overview (`web/styles/dialogs`) and the walkthrough | right after `lab` |
+//! | `dialogs` | the small dialogs, the timeline's overview (`web/styles/dialogs`), the walkthrough, and the lab's side of an embed | right after `lab`; for an embed's tool |
 //! | `algorithm` | the handlers in Why, and their styles (`web/styles/algorithm`) | on demand; the lab prefetches it |
 //! | `violation` | the story of a violation, and its replay | on demand; the lab prefetches it |
 //! | `lessons` | the English lessons, as text | for a run that names a lesson; otherwise with the tools |

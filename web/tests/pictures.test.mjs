@@ -45,7 +45,7 @@ async function open(t, file, theme = 'light') {
   await page.evaluate((text) => {
     const sheet = new window.CSSStyleSheet();
     sheet.replaceSync(text);
-    document.adoptedStyleSheets = [sheet];
+    document.adoptedStyleSheets.push(sheet);
   }, rules);
   // A picture's timeline shows the whole run.
   await page.keyboard.press('0');

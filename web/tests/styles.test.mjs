@@ -38,7 +38,7 @@ test('the stylesheets and the program ask only for named layouts', () => {
 });
 
 test('the sources write every class that a stylesheet selects', () => {
-  const patterns = ['index.html', 'web/{src,start,element,editor}/**/*.{rs,js}', 'crates/{view,view-exercises,render-embed,render-site}/src/**/*.rs'];
+  const patterns = ['index.html', 'web/{src,start,element,editor}/**/*.{rs,js}', 'crates/{view,view-player,view-figure,view-exercises,render-embed,render-site}/src/**/*.rs'];
   const sources = globSync(patterns, { cwd: ROOT }).map((file) => read(file).replace(/^\s*\/\/.*/gm, '')).join('\n');
   const strings = sources.match(/"(?:[^"\\\n]|\\.)*"|'[^'\n]*'/g).join(' ');
   const words = new Set(strings.match(/[\w-]+\{?/g));

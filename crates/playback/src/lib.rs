@@ -8,14 +8,14 @@
 //! # Layout
 //!
 //! Its folders, from the top layer down: `update`, `messages` (sentences, also those about tables
-//! and searches, which the CLI shares), `playback` and `observed`, `state`, `health` and
+//! and searches, which the CLI shares), `source`, `playback` and `observed`, `state`, `health` and
 //! `failover`.
 //!
 //! # Invariants
 //!
-//! - Panels read `ObservedCluster`, which both runs and imported logs provide. Data that only the
-//!   simulator has is an `Option`, so the compiler enforces this.
-//! - A run's visit, link and text all open the same run (`crates/view/tests/suite/store`).
+//! - A run is a [`Playback`], and an imported log is an [`OpenLog`] without any simulator. Code for both takes a
+//!   [`Source`], and its [`ObservedCluster`] has an `Option` for what only the simulator knows.
+//! - A run's visit, link and text all open the same run (`crates/view/tests/suite/lab`).
 //! - Nothing here depends on a page, a browser or a clock.
 
 pub mod clock;
@@ -25,6 +25,7 @@ pub mod messages;
 mod notice;
 mod observed;
 mod playback;
+mod source;
 mod state;
 mod update;
 
@@ -36,6 +37,7 @@ pub use health::{
 pub use notice::{RunNotice, refusal};
 pub use observed::{ObservedCluster, ObservedServer, UnknownValues};
 pub use playback::Playback;
+pub use source::{Source, SourceKind};
 pub use state::address::Address;
 pub use state::explanation::Explanation;
 pub use state::lesson::{GivenAnswer, Lesson, Passage};

@@ -69,13 +69,6 @@ impl Playback {
     /// The cluster at this moment.
     #[must_use]
     pub fn observed(&self) -> ObservedCluster<'_> {
-        match &self.log {
-            Some(log) => of_log(log),
-            None => self.of_run(),
-        }
-    }
-
-    fn of_run(&self) -> ObservedCluster<'_> {
         let world = self.timeline.world();
         let configuration = world.configuration().0;
         let voters = configuration.voters.union(configuration.outgoing);
@@ -125,10 +118,8 @@ pub struct UnknownValues {
 }
 
 impl UnknownValues {
-    /// The gaps at the moment that is shown. A simulated run has none.
-    #[must_use]
-    pub fn of(playback: &Playback) -> Self {
-        let Some(log) = &playback.log else { return Self::default() };
+    /// The gaps at the moment that is shown.
+    pub(crate) fn of(log: &OpenLog) -> Self {
         let ids = || log.trace.servers().iter().map(|(id, _)| *id);
         let without =
             |field| ids().filter(|id| !log.trace.is_stated(*id, field, log.record)).collect();
@@ -150,7 +141,7 @@ fn is_unknown(log: &OpenLog, id: NodeId) -> bool {
     is_gone || !fields.into_iter().any(|it| trace.is_stated(id, it, log.record))
 }
 
-fn of_log(log: &OpenLog) -> ObservedCluster<'_> {
+pub(crate) fn of_log(log: &OpenLog) -> ObservedCluster<'_> {
     let servers = log.trace.servers();
     let moments: Vec<&StateAt> =
         servers.iter().filter_map(|(id, _)| log.trace.state(*id, log.record)).collect();

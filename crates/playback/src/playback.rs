@@ -4,7 +4,6 @@ use crate::health::forecast::Origin;
 use crate::state::address::Address;
 use crate::state::explanation::Explanation;
 use crate::state::lesson::Lesson;
-use crate::state::log::OpenLog;
 use crate::state::pair::Pair;
 use crate::state::seek_target::SeekTarget;
 use litemap::LiteMap;
@@ -13,12 +12,10 @@ use scenario::{Moment, Pin, Scenario, Text};
 use sim::{BranchId, CausalChain, History, Script, Time, Timeline};
 use std::borrow::Cow;
 
-/// A run at a moment, with its branches, its lesson and the compared run; or the log of another
-/// cluster, which lies over the run until it is closed.
+/// A run at a moment, with its branches, its lesson and the compared run.
 #[derive(Clone, Debug)]
 pub struct Playback {
     pub(crate) timeline: Timeline,
-    pub(crate) log: Option<OpenLog>,
     pub(crate) pair: Option<Pair>,
     /// The branch that a comparison made and that has no name yet.
     pub(crate) unnamed_branch: Option<BranchId>,
@@ -45,7 +42,6 @@ impl Playback {
     pub(crate) fn of(timeline: Timeline) -> Self {
         Self {
             timeline,
-            log: None,
             pair: None,
             unnamed_branch: None,
             heading: None,
@@ -58,7 +54,7 @@ impl Playback {
         }
     }
 
-    /// The run, with all its branches. While a log is shown it is paused.
+    /// The run, with all its branches.
     #[must_use]
     pub const fn timeline(&self) -> &Timeline {
         &self.timeline
@@ -70,28 +66,22 @@ impl Playback {
         self.timeline
     }
 
-    /// The log of another cluster, if one is shown.
-    #[must_use]
-    pub const fn log(&self) -> Option<&OpenLog> {
-        self.log.as_ref()
-    }
-
-    /// The comparison with the compared run. A log has none.
+    /// The comparison with the compared run.
     #[must_use]
     pub const fn pair(&self) -> Option<&Pair> {
-        if self.log.is_some() { None } else { self.pair.as_ref() }
+        self.pair.as_ref()
     }
 
-    /// The open lesson, or the reader's own scenario. A log has none.
+    /// The open lesson, or the reader's own scenario.
     #[must_use]
     pub const fn lesson(&self) -> Option<&Lesson> {
-        if self.log.is_some() { None } else { self.lesson.as_ref() }
+        self.lesson.as_ref()
     }
 
     /// The explanation of the property that was violated here in a run.
     #[must_use]
     pub const fn causal_chain(&self) -> Option<&CausalChain> {
-        if self.log.is_some() { None } else { self.explanation.causal_chain.as_ref() }
+        self.explanation.causal_chain.as_ref()
     }
 
     /// The origin of this moment's forecast. None in a lesson, whose next step or answer it would give away.
@@ -102,7 +92,7 @@ impl Playback {
             let asks = !teaching.questions.is_empty() || !teaching.goals.is_empty();
             !lesson.is_closed && (lesson.name.is_some() || asks)
         });
-        if is_lesson || self.log.is_some() || self.heading.is_some() {
+        if is_lesson || self.heading.is_some() {
             return None;
         }
         Origin::of(&self.timeline)
@@ -126,30 +116,24 @@ impl Playback {
     /// The time of the moment that is shown.
     #[must_use]
     pub fn now(&self) -> Time {
-        self.log.as_ref().map_or_else(|| self.timeline.now(), |log| log.now)
+        self.timeline.now()
     }
 
     /// The last record up to that moment.
     #[must_use]
     pub fn record(&self) -> u64 {
-        self.log.as_ref().map_or_else(|| self.timeline.record(), |log| log.record)
+        self.timeline.record()
     }
 
     /// The events up to the farthest moment that is known.
     #[must_use]
     pub fn history(&self) -> &History {
-        match &self.log {
-            Some(log) => log.trace.history(),
-            None => self.timeline.branch().history(),
-        }
+        self.timeline.branch().history()
     }
 
     /// The time up to which it is known: it was played, or has actions there.
     #[must_use]
     pub fn known_end(&self) -> Time {
-        if let Some(log) = &self.log {
-            return log.trace.end();
-        }
         let branch = self.timeline.branch();
         let actions = branch.script().actions.last().map_or(Time::ZERO, |action| action.at);
         branch.end().max(actions)
@@ -158,9 +142,6 @@ impl Playback {
     /// The end of the scenario, or the farthest moment that was played if that is later.
     #[must_use]
     pub fn last_moment(&self) -> Time {
-        if let Some(log) = &self.log {
-            return log.trace.end();
-        }
         let branch = self.timeline.branch();
         if let Some(step) = self.step_before(Time::NEVER) {
             return step;

@@ -27,7 +27,7 @@ pub(crate) const STILL: &str = "@media \
      print,(prefers-reduced-motion:reduce){.raft-moves{display:none}.raft-stands{display:inline}}";
 
 impl Picture {
-    /// Draws this range of the run that `store` shows as SVG that plays by itself. With the colours of
+    /// Draws this range of the run that `player` shows as SVG that plays by itself. With the colours of
     /// the system it is dark where the reader prefers that.
     ///
     /// # Errors

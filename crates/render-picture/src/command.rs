@@ -290,7 +290,7 @@ fn with_algorithm(args: &Arguments, mut player: Player) -> Result<Player, String
     Ok(player)
 }
 
-/// The span as a picture that plays, to `to` or else to the moment of the store.
+/// The span as a picture that plays, to `to` or else to the moment of the figure.
 fn draw_animation(
     args: &Arguments,
     format: Format,

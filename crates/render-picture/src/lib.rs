@@ -147,7 +147,7 @@ impl Picture {
         self.panels.iter().any(|panel| panel.lab_counterpart() == Panel::Tab(Tab::Why))
     }
 
-    /// The moment that `store` shows, as SVG.
+    /// The moment that `player` shows, as SVG.
     ///
     /// # Errors
     /// A panel that no picture has.
@@ -210,7 +210,7 @@ impl Picture {
         (svg, header, run)
     }
 
-    /// The panels at the store's moment, with the columns of this table.
+    /// The panels at the player's moment, with the columns of this table.
     fn run_view(&self, player: &Player, table: &LogTable, speed: ScreenSpeed) -> RunView {
         let has_why = self.has_why();
         let algorithm = if has_why { AlgorithmView::of_picture(player) } else { None };
@@ -277,7 +277,7 @@ impl Picture {
     }
 }
 
-/// A copy of the store that has explained its violation, as a new one does only after a message.
+/// A copy of the player that has explained its violation, as a new one does only after a message.
 fn explained(player: &Player) -> Player {
     let mut player = player.for_picture();
     player.dispatch(PlayerMsg::HoverMessage(false));
@@ -290,10 +290,6 @@ fn caption(player: &Player, rows: usize) -> Option<String> {
     if let Some(headline) = Headline::of_embed(player) {
         return Some(headline.sentence);
     }
-    if player.playback.log().is_some() {
-        return None;
-    }
-
     let past = StoryView::of(player)?.rows.into_iter().filter(|row| !row.is_later);
     let mut sentences: Vec<String> = past.take(rows).map(|row| row.sentence).collect();
     sentences.reverse();

@@ -34,7 +34,7 @@ pub(crate) fn show(
     finish_seek(player)
 }
 
-/// Lets a store reach its moment, and pauses it there. The error is the notice that the page would show.
+/// Lets a figure reach its moment, and pauses it there. The error is the notice that the page would show.
 pub(super) fn finish_seek(mut player: Player) -> Result<Player, String> {
     // Distant moments are reached piece by piece.
     while player.is_seeking() {

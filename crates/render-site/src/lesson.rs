@@ -126,7 +126,7 @@ pub(crate) fn open(fragment: &str, language: Language) -> Player {
     player
 }
 
-/// Finishes a seek, which the store does piece by piece.
+/// Finishes a seek, which the player does piece by piece.
 pub(crate) fn finish_seek(player: &mut Player) {
     while is_on_its_way(player) {
         player.dispatch(PlayerMsg::Tick(0.0));

@@ -147,19 +147,23 @@ impl EmbedOptions {
     /// The number of characters of an invalid value that are repeated in its error.
     const LONGEST_FOUND: usize = 40;
 
+    /// True if a query asks for an embedded playground.
+    #[must_use]
+    pub fn is_embed(query: &str) -> bool {
+        parameters(query).any(|(name, _)| name == "embed")
+    }
+
     /// The options in a query; none if it does not ask for an embedded playground. Invalid values
     /// are reported and ignored.
     #[must_use]
     pub fn of(query: &str) -> Option<(Self, Vec<OptionError>)> {
-        let pairs = query.trim_start_matches('?').split('&').map(|pair| {
-            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-            (scenario::decoded(name), scenario::decoded(value))
-        });
-        let pairs: Vec<(String, String)> = pairs.collect();
-        pairs.iter().find(|(name, _)| name == "embed")?;
+        if !Self::is_embed(query) {
+            return None;
+        }
+
         let mut embed = Self::default();
         let mut errors = Vec::new();
-        for (name, value) in pairs {
+        for (name, value) in parameters(query) {
             if let Err(expected) = embed.set(&name, value.trim()) {
                 let found = value.chars().take(Self::LONGEST_FOUND).collect();
                 errors.push(OptionError { name, expected, found });
@@ -263,6 +267,14 @@ fn names() -> String {
         those.map(Panel::id).collect::<Vec<_>>().join(", ")
     };
     format!("{}; {} (1)", of(false), of(true))
+}
+
+/// The names and the values of a query.
+fn parameters(query: &str) -> impl Iterator<Item = (String, String)> {
+    query.trim_start_matches('?').split('&').map(|pair| {
+        let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+        (scenario::decoded(name), scenario::decoded(value))
+    })
 }
 
 /// An attribute without a value is on.

@@ -3,6 +3,7 @@
 use crate::figure::Figure;
 use crate::frame::state::Frame;
 use crate::frame_view::EmbedView;
+use playback::Source;
 use std::rc::Rc;
 use view_player::choice::{Panel, Tab, Theme};
 use view_player::panel::{
@@ -76,14 +77,15 @@ impl FigurePage {
 
         // A paused run tells its last event to screen readers, and a manual one to everybody.
         let tells_event = stage.is_none() && (is_manual || !player.is_moving());
-        let why = (has(Tab::Why) || tells_event || player.explains_violation()).then(|| {
-            let restrict = |algorithm: &mut AlgorithmView| {
-                algorithm.can_run = view.has_controls;
-                algorithm.can_strike = !view.is_readonly;
-                algorithm.offers_counterexamples = false;
-            };
-            player.why(viewers, restrict, earlier.and_then(|page| page.why.as_ref()))
-        });
+        let why =
+            (has(Tab::Why) || tells_event || player.playback.explains_violation()).then(|| {
+                let restrict = |algorithm: &mut AlgorithmView| {
+                    algorithm.can_run = view.has_controls;
+                    algorithm.can_strike = !view.is_readonly;
+                    algorithm.offers_counterexamples = false;
+                };
+                player.why(viewers, restrict, earlier.and_then(|page| page.why.as_ref()))
+            });
         let highlight = why.as_ref().map(|why| why.highlight()).unwrap_or_default();
 
         let has_headline = !has(Tab::Why) || stage.is_some() || has(Tab::Client);

@@ -9,7 +9,7 @@ use view_player::panel::{ClusterPanel, Header};
 use view_player::stage::{Scene, captioned};
 use view_player::{PlayerTools, Shared};
 
-/// A task that plays in a store of its own, so that no other run can change.
+/// A task that plays in a figure of its own, so that no other run can change.
 #[derive(Clone, Debug)]
 pub struct TaskPlayer {
     figure: Figure,

@@ -4,6 +4,9 @@
 //! between two records. `drawing` lays the panels out as shapes, which the page translates to Yew, and
 //! `render-picture` to SVG.
 //!
+//! A `Player<OpenLog>` has an imported log, and none of the methods that need a simulator. A panel that shows both
+//! takes an [`AnyPlayer`].
+//!
 //! A player has an owner: the lab (`view`), or a figure or a puzzle (`view-figure`). The owner chooses the panels, and
 //! puts the handlers of its own messages between [`Player::begin`] and [`Player::finish`].
 //!
@@ -56,7 +59,7 @@ pub use state::msg::{LabRequest, PlayerMsg};
 pub use state::msg_class::{ADDRESS, CHANGES, MsgClass, MsgKind, OPENS, RUN, VIEW};
 pub use state::notice::{Notice, Notices, OptionError};
 pub use state::pace::{BEFORE_VIOLATION, Pace, Speed};
-pub use state::player::{Handler as ToolHandler, Journal, Player, PlayerTools};
+pub use state::player::{AnyPlayer, Handler as ToolHandler, Journal, Player, PlayerTools};
 pub use state::selection::{Selection, SelectionState};
 pub use state::stage::{StageSubject, Turn};
 pub use state::stage_size::shows;

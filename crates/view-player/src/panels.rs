@@ -24,6 +24,8 @@ use crate::tools::card::state::CardPlace;
 use crate::tools::list::Viewers;
 use crate::tools::story::view::StoryView;
 use crate::tools::violation::view::ViolationView;
+use playback::OpenLog;
+use playback::Source;
 use scenario::Language;
 use std::rc::Rc;
 
@@ -76,15 +78,7 @@ type Earlier<'a, T> = Option<&'a Shared<T>>;
 /// The parts that change which event is shown, or whose event.
 const SUBJECT: Parts = Parts::TIME.and(Parts::SELECTION);
 
-impl Player {
-    /// The ring of servers.
-    #[must_use]
-    pub fn cluster(&self, earlier: Earlier<'_, ClusterPanel>) -> Shared<ClusterPanel> {
-        Shared::at(self.versions.of(SUBJECT), earlier, || {
-            ClusterPanel::of(self, &self.playback.observed())
-        })
-    }
-
+impl<S: Source> Player<S> {
     /// The role diagram.
     #[must_use]
     pub fn roles(
@@ -127,6 +121,14 @@ impl Player {
             lanes,
         }
     }
+}
+
+impl Player {
+    /// The ring of servers.
+    #[must_use]
+    pub fn cluster(&self, earlier: Earlier<'_, ClusterPanel>) -> Shared<ClusterPanel> {
+        Shared::at(self.versions.of(SUBJECT), earlier, || ClusterPanel::of(self))
+    }
 
     /// The timeline. `has_band` is true if it has room for the band of leaders.
     #[must_use]
@@ -136,7 +138,7 @@ impl Player {
         earlier: Earlier<'_, TimelinePanel>,
     ) -> Shared<TimelinePanel> {
         Shared::at(self.versions.of(SUBJECT.and(Parts::WINDOW)), earlier, || {
-            let panel = TimelinePanel::of(self, &self.playback.observed());
+            let panel = TimelinePanel::of(self);
             if has_band { panel.with_band(self) } else { panel }
         })
     }
@@ -195,6 +197,40 @@ impl Player {
         let earlier = earlier.filter(|earlier| earlier.has_fates(fates));
         Shared::at(self.versions.of(Parts::TIME.and(Parts::CONSOLE)), earlier, || {
             ClientPanel::of(self, headline)
+        })
+    }
+}
+
+impl Player<OpenLog> {
+    /// The ring of servers.
+    pub(crate) fn cluster(&self, earlier: Earlier<'_, ClusterPanel>) -> Shared<ClusterPanel> {
+        Shared::at(self.versions.of(SUBJECT), earlier, || ClusterPanel::observed(self))
+    }
+
+    /// The timeline.
+    pub(crate) fn tracks(&self, earlier: Earlier<'_, TimelinePanel>) -> Shared<TimelinePanel> {
+        let version = self.versions.of(SUBJECT.and(Parts::WINDOW));
+        Shared::at(version, earlier, || TimelinePanel::of_log(self))
+    }
+
+    /// Why.
+    pub(crate) fn why(&self, viewers: &Viewers, earlier: Earlier<'_, WhyView>) -> Shared<WhyView> {
+        Shared::at(self.versions.of(SUBJECT), earlier, || WhyView {
+            panel: WhyPanel::of_log(self),
+            story: viewers.story.and_then(|view| view(self)).map(Rc::new),
+            algorithm: None,
+            causes: viewers.violation.and_then(|view| view(self)).map(Rc::new),
+        })
+    }
+
+    /// The card of the selected server.
+    pub(crate) fn card(
+        &self,
+        viewers: &Viewers,
+        earlier: Earlier<'_, CardPanel>,
+    ) -> Shared<CardPanel> {
+        Shared::at(self.versions.of(SUBJECT), earlier, || {
+            viewers.log_card.map(|view| view(self)).unwrap_or_default()
         })
     }
 }

@@ -17,6 +17,7 @@ use crate::tools::algorithm::view::Highlight;
 use crate::tools::card::panel::CardPanel;
 use crate::tools::card::state::CardPlace;
 use crate::tools::list::Viewers;
+use playback::OpenLog;
 use scenario::Language;
 use std::rc::Rc;
 
@@ -61,7 +62,7 @@ impl RunView {
 
         Self {
             language: player.language,
-            is_log: player.playback.log().is_some(),
+            is_log: false,
             pair: RunNames::of(&player.playback, player.language).map(Rc::new),
             cluster: player.cluster(earlier.map(|run| &run.cluster)),
             roles: player.roles(&highlight, earlier.map(|run| &run.roles)),
@@ -71,6 +72,25 @@ impl RunView {
             why,
             card: player.card(viewers, CardPlace::Dock, earlier.map(|run| &run.card)),
             client: player.client(headline, earlier.map(|run| &run.client)),
+        }
+    }
+
+    /// The same for an imported log.
+    #[must_use]
+    pub fn of_log(player: &Player<OpenLog>, viewers: &Viewers, earlier: Option<&Self>) -> Self {
+        let highlight = Highlight::default();
+        Self {
+            language: player.language,
+            is_log: true,
+            pair: None,
+            cluster: player.cluster(earlier.map(|run| &run.cluster)),
+            roles: player.roles(&highlight, earlier.map(|run| &run.roles)),
+            logs: player.logs(&highlight, LogControls::default(), earlier.map(|run| &run.logs)),
+            pinned: None,
+            timeline: player.tracks(earlier.map(|run| &run.timeline)),
+            why: player.why(viewers, earlier.map(|run| &run.why)),
+            card: player.card(viewers, earlier.map(|run| &run.card)),
+            client: Shared::new(ClientPanel::default()),
         }
     }
 
@@ -84,7 +104,7 @@ impl RunView {
     ) -> Self {
         Self {
             language: player.language,
-            is_log: player.playback.log().is_some(),
+            is_log: false,
             pair: RunNames::of(&player.playback, player.language).map(Rc::new),
             cluster: player.cluster(None),
             roles: player.roles(highlight, None),

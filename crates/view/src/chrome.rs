@@ -2,10 +2,12 @@
 
 use crate::state::lab::Lab;
 use crate::state::lab_state::ChangeLabel;
+use playback::OpenLog;
 use scenario::typography::comma;
 use scenario::{site_mark, text};
 use sim::{Action, SiteAction};
 use std::rc::Rc;
+use view_player::AnyPlayer;
 use view_player::Player;
 use view_player::choice::{Tab, Theme, Tool};
 use view_player::panel::{Header, Motion, NoticeView};
@@ -45,43 +47,52 @@ pub struct Chrome {
 
 impl Chrome {
     pub(crate) fn of(lab: &Lab) -> Self {
-        let chrome = Self::of_player(lab.on_screen(), lab.theme);
+        if let Some(log) = &lab.log {
+            return Self::of_log(lab, &log.player);
+        }
         if let Some(walkthrough) = &lab.walkthrough {
+            let player = &walkthrough.player;
+            let chrome = Self::of_player(player, Header::of(player), lab.theme);
             return Self { screen: walkthrough.screen(), ..chrome };
         }
 
+        let player = &lab.player;
+        let chrome = Self::of_player(player, Header::of(player), lab.theme);
         Self {
             screen: lab.screen(),
             undo: undo(lab),
             can_redo: lab.can_redo(),
             offers_walkthrough: lab.offers_walkthrough(),
             notice: chrome.notice.clone().or_else(|| standing_notice(lab)),
-            note: lab.note.clone().map(|text| (text, Motion::of(&lab.player).clock)),
+            note: lab.note.clone().map(|text| (text, Motion::of(player).clock)),
+            ..chrome
+        }
+    }
+
+    fn of_log(lab: &Lab, player: &Player<OpenLog>) -> Self {
+        let chrome =
+            Self::of_player(player, Header::of_log(&player.playback, player.language), lab.theme);
+        Self {
+            is_log: true,
+            is_violated: !player.playback.trace.violations().is_empty(),
+            notice: chrome.notice.clone().or_else(|| unsaved_notice(lab)),
             ..chrome
         }
     }
 
     /// The parts that a player decides.
-    fn of_player(player: &Player, theme: Theme) -> Self {
-        let is_log = player.playback.log().is_some();
-        let tab = match player.tab() {
-            Tab::Client | Tab::Lesson if is_log => Tab::Why,
-            tab @ (Tab::Why | Tab::Logs | Tab::Roles | Tab::Client | Tab::Lesson) => tab,
-        };
-
+    fn of_player(player: &AnyPlayer, header: Header, theme: Theme) -> Self {
         Self {
             language: player.language,
             theme,
             screen: Screen::Lab,
-            tab,
-            header: Rc::new(Header::of(player)),
-            is_log,
+            tab: player.tab(),
+            header: Rc::new(header),
+            is_log: false,
             undo: None,
             can_redo: false,
             has_user_code: player.code().is_some(),
-            is_violated: player
-                .imported_trace()
-                .is_some_and(|trace| !trace.violations().is_empty()),
+            is_violated: false,
             offers_walkthrough: false,
             notice: NoticeView::of(player),
             note: None,
@@ -89,11 +100,18 @@ impl Chrome {
     }
 }
 
+fn unsaved_notice(lab: &Lab) -> Option<NoticeView> {
+    if !lab.undo_history.has_new_unsaved() {
+        return None;
+    }
+    let text = text!(lab.player.language, "not-stored").to_owned();
+    Some(NoticeView { is_error: true, text })
+}
+
 /// The notice that shows while the player has none: about unsaved work, or about an unfair comparison.
 fn standing_notice(lab: &Lab) -> Option<NoticeView> {
-    if lab.undo_history.has_new_unsaved() {
-        let text = text!(lab.player.language, "not-stored").to_owned();
-        return Some(NoticeView { is_error: true, text });
+    if let Some(notice) = unsaved_notice(lab) {
+        return Some(notice);
     }
 
     // Compare has the warning itself.
@@ -105,10 +123,6 @@ fn standing_notice(lab: &Lab) -> Option<NoticeView> {
 }
 
 fn undo(lab: &Lab) -> Option<String> {
-    if lab.player.playback.log().is_some() {
-        return None;
-    }
-
     let language = lab.player.language;
     Some(match &lab.undo_history.changes.last()?.step.label {
         ChangeLabel::Actions(actions) => {

@@ -15,8 +15,13 @@ impl Lab {
     #[must_use]
     pub fn key_msg(&self, key: &str, menu: Option<&MenuView>, can_present: bool) -> Option<Msg> {
         let screen = self.walkthrough.as_ref().map_or(self.screen(), |it| it.screen());
-        let stroke =
-            Keystroke { key, player: self.on_screen(), menu, is_on_stage: screen != Screen::Lab };
+        let stroke = Keystroke {
+            key,
+            player: self.on_screen(),
+            run: self.run_on_screen(),
+            menu,
+            is_on_stage: screen != Screen::Lab,
+        };
 
         let in_lesson = || if can_present { self.in_lesson(key, screen) } else { None };
 
@@ -65,7 +70,7 @@ impl Lab {
 
     /// The keys of a presenter, and of the lesson view.
     fn in_lesson(&self, key: &str, screen: Screen) -> Option<Msg> {
-        let player = self.on_screen();
+        let player = self.run_on_screen()?;
         let lesson = LessonPanel::of(player)?;
         let is_on_stage = screen != Screen::Lab;
         let is_walkthrough = self.walkthrough.is_some();

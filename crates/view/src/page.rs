@@ -72,7 +72,6 @@ impl Page {
     /// shared with it.
     #[must_use]
     pub fn next(lab: &Lab, viewers: &Viewers, is_wide: bool, earlier: Option<&Self>) -> Self {
-        let player = lab.on_screen();
         let is_walkthrough = lab.walkthrough.is_some();
         let tools = if is_walkthrough { Views::default() } else { viewers.views(lab) };
         let chrome = Chrome::of(lab);
@@ -98,7 +97,14 @@ impl Page {
 
         // The versions of one player say nothing about another.
         let earlier = earlier.filter(|earlier| !earlier.is_walkthrough && !is_walkthrough);
-        page.add_panels(player, viewers, earlier.and_then(|page| page.run.as_ref()));
+        let earlier_run = earlier.and_then(|page| page.run.as_ref());
+        let Some(player) = lab.run_on_screen() else {
+            if let Some((log, view)) = lab.log_player().zip(viewers.log) {
+                page.set_run(view(log, &viewers.player, earlier_run));
+            }
+            return page;
+        };
+        page.add_panels(player, viewers, earlier_run);
 
         // The drawer and a lesson share the place of the second run.
         if is_wide && (page.lesson.is_none() || page.drawer.is_none()) {
@@ -112,7 +118,7 @@ impl Page {
     fn add_panels(&mut self, player: &Player, viewers: &Viewers, earlier: Option<&RunView>) {
         // The sentence could answer an open question.
         let is_asking = self.lesson.is_some() && player.playback.open_question().is_some();
-        if player.playback.log().is_none() && !is_asking {
+        if !is_asking {
             self.headline = Some(Rc::new(Headline::of(player)));
         }
         let run = RunView::of(player, &viewers.player, self.headline.as_deref(), earlier);
@@ -122,9 +128,13 @@ impl Page {
             self.pending = Some(Rc::new(PendingPanel::of(player, has_preview)));
         }
 
+        self.set_run(run);
+    }
+
+    fn set_run(&mut self, run: RunView) {
         // A playing run has more events than a screen reader can say.
         if let Some(newest) = run.why.panel.records.first()
-            && !player.is_moving()
+            && !run.timeline.is_playing
         {
             self.announcement.clone_from(&newest.headline);
         }
@@ -151,7 +161,7 @@ impl ComparedRun {
 }
 
 fn lesson(lab: &Lab) -> Option<LessonPanel> {
-    let player = lab.on_screen();
+    let player = lab.run_on_screen()?;
     let panel = LessonPanel::of(player)?.with_ways_out(player);
     Some(LessonPanel { is_presented: lab.stage.presents_lab && lab.walkthrough.is_none(), ..panel })
 }

@@ -12,7 +12,7 @@ use view_player::{PUZZLES, PlayerTools, user_code};
 pub enum Route {
     /// The first screen.
     FirstScreen,
-    /// The lab, which also shows lessons and embeds.
+    /// The lab, which also shows lessons.
     Lab,
     /// An embed, or the figure that stands in for the lab in a frame.
     Figure,
@@ -42,7 +42,7 @@ pub struct Location<'a> {
 impl Location<'_> {
     /// True if the page is no part of another.
     fn is_alone(self) -> bool {
-        !self.is_framed && EmbedOptions::of(self.query).is_none()
+        !self.is_framed && !EmbedOptions::is_embed(self.query)
     }
 }
 
@@ -75,7 +75,7 @@ impl Route {
     #[must_use]
     pub fn of_run(location: Location<'_>, has_visit: bool) -> Self {
         let route = Self::parse(location);
-        if !route.shows_run() || EmbedOptions::of(location.query).is_some() {
+        if !route.shows_run() || EmbedOptions::is_embed(location.query) {
             return route;
         }
 

@@ -53,7 +53,7 @@ impl FigureRoot {
 
     /// Carries out a query of the embedding page, and responds. True if the page must be redrawn.
     pub(super) fn answer_query(&mut self, ctx: &Context<Self>, query: &HostRequest) -> bool {
-        let language = self.shown().language;
+        let language = self.embedded.player().language;
         if opens_puzzle(query)
             && let Some(host) = &mut self.host
         {
@@ -62,7 +62,7 @@ impl FigureRoot {
             return false;
         }
 
-        let messages = query.messages(self.embedded.frame(), self.shown());
+        let messages = query.messages(self.embedded.frame(), self.embedded.player());
         let mut redraws = false;
         for msg in messages.iter().flatten().cloned() {
             let may_play = matches!(msg, FigureMsg::Click(_) | FigureMsg::StartAgain);
@@ -71,7 +71,9 @@ impl FigureRoot {
 
         let response = match &messages {
             Err(error) => Err(error.as_str()),
-            Ok(_) if query.command == HostCommand::State => Ok(Some(State::of(self.shown()))),
+            Ok(_) if query.command == HostCommand::State => {
+                Ok(Some(State::of(self.embedded.player())))
+            }
             Ok(_) => Ok(None),
         };
         if let Some(host) = &self.host {
@@ -106,7 +108,7 @@ impl FigureRoot {
         if let Some(Msg::Host(FromHost::Query(query))) = failed
             && let Some(host) = &self.host
         {
-            host.answer(query.id, Err(text!(self.shown().language, "download-failed")));
+            host.answer(query.id, Err(text!(self.embedded.player().language, "download-failed")));
         }
         ctx.link().send_message_batch(others);
     }

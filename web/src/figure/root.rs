@@ -21,7 +21,7 @@ use view_figure::{Figure, FigureMsg, FigurePage};
 use view_player::choice::FocusTarget;
 use view_player::panel::Keystroke;
 use view_player::tools::Viewers;
-use view_player::{Player, PlayerMsg, PlayerTools, ToolGroup};
+use view_player::{AnyPlayer, PlayerMsg, PlayerTools, ToolGroup};
 use web_sys::Element;
 use yew::html::Scope;
 use yew::platform::spawn_local;
@@ -33,8 +33,9 @@ const BORDER_PX: f64 = 2.0;
 /// A function that downloads the lab's tools.
 type LoadLab = fn() -> Pin<Box<dyn Future<Output = Result<AddLab, Failure>>>>;
 
+// Only an embed needs this part of the lab, so it comes with the dialogs, which have both.
 split!(
-    lab,
+    dialogs,
     fn lab_loader() -> LoadLab {
         || Box::pin(crate::page::framed::load())
     }
@@ -177,8 +178,12 @@ impl PlayerRoot for FigureRoot {
         &mut self.surface
     }
 
-    fn shown(&self) -> &Player {
+    fn on_screen(&self) -> &AnyPlayer {
         self.embedded.player()
+    }
+
+    fn has_deferred_work(&self) -> bool {
+        self.embedded.player().has_deferred_work()
     }
 
     fn refresh(&mut self, ctx: &Context<Self>) -> bool {
@@ -200,7 +205,7 @@ impl PlayerRoot for FigureRoot {
 
         // It is ready once it has all its panels, and has found its line.
         let becomes_ready =
-            self.host.is_none() && missing.is_none() && !self.shown().is_searching_line();
+            self.host.is_none() && missing.is_none() && !self.embedded.player().is_searching_line();
         if becomes_ready {
             self.host = Some(Host::new(ctx.link().callback(Msg::Host)));
             // The first height that the host learns is that of the final words, in the next render.
@@ -287,9 +292,10 @@ impl FigureRoot {
         ctx: &Context<Self>,
         handle: impl FnOnce(&mut Self) -> bool,
     ) -> bool {
-        let earlier_actions = self.shown().action_count;
+        let earlier_actions = self.embedded.player().action_count;
         let mut redraws = handle(self);
-        if let Some(msg) = self.embedded.frame().follow_up(self.shown(), earlier_actions) {
+        if let Some(msg) = self.embedded.frame().follow_up(self.embedded.player(), earlier_actions)
+        {
             redraws |= self.play_or_skip(ctx, msg);
         }
         redraws
@@ -298,7 +304,9 @@ impl FigureRoot {
     /// Handles a message that may start playing. A reader who prefers reduced motion sees its end at once.
     pub(super) fn play_or_skip(&mut self, ctx: &Context<Self>, msg: FigureMsg) -> bool {
         let mut redraws = self.handle(ctx, msg);
-        if self.shown().is_moving() && !self.shown().is_seeking() && ports::prefers_reduced_motion()
+        if self.embedded.player().is_moving()
+            && !self.embedded.player().is_seeking()
+            && ports::prefers_reduced_motion()
         {
             redraws |= self.handle(ctx, FigureMsg::Skip);
         }
@@ -312,7 +320,8 @@ impl FigureRoot {
 
         let key = self.surface.key(event, self.page.header.servers);
         let menu = self.page.card.menu.as_ref();
-        let stroke = Keystroke { key: &key, player: self.shown(), menu, is_on_stage: false };
+        let player = self.embedded.player();
+        let stroke = Keystroke { key: &key, player, run: Some(player), menu, is_on_stage: false };
         let Some(msg) = stroke.msg() else { return false };
 
         event.prevent_default();
@@ -321,7 +330,7 @@ impl FigureRoot {
 
     /// The download without which a panel is incomplete.
     fn missing_download(&self) -> Option<Download> {
-        let player = self.shown();
+        let player = self.embedded.player();
         let lacks_lab = self.embedded.frame().tool().is_some() && self.embedded.figure().is_some();
         if lacks_lab && !player.toolbox.is_cancelled() {
             return Some(Download::Lab);
@@ -368,7 +377,7 @@ impl FigureRoot {
         let sizes = &self.surface.sizes;
         let scene = Scene {
             scrubber: Some(scrubber::scale(&self.page.frame, sizes.scrubber)),
-            ..Scene::of(self.shown(), self.page.cluster.as_deref(), sizes)
+            ..Scene::of(self.embedded.player(), self.page.cluster.as_deref(), sizes)
         };
         self.surface.animate(Some(&scene), self.embedded.player().needs_ticks());
     }
@@ -383,7 +392,7 @@ async fn load(link: Scope<FigureRoot>, download: Download) -> Result<(), Failure
     link.send_message(match download {
         Download::Tools(group) => Msg::ToolsArrived(group, tools::load(group).await?),
         Download::Lab => {
-            downloads::prefetch("lab");
+            downloads::prefetch("dialogs");
             downloads::prefetch("tools");
             downloads::fetch("page-styles").await?;
             Msg::LabArrived(lab_loader().await?().await?)

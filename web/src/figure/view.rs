@@ -8,7 +8,6 @@ use crate::panel::drawing::drawn;
 use crate::panel::pins::pinned;
 use crate::panel::scrubber::{EMBED, Scrubber};
 use crate::panel::why::why_line;
-use crate::player::deferred::PlayerRoot;
 use crate::player::notice::notice;
 use crate::player::panels::{Panels, TimelineExtras};
 use crate::player::stage_parts::{clients, faults};
@@ -143,7 +142,11 @@ impl FigureRoot {
                 .as_ref()
                 .map(|cluster| drawn("cluster", panels.cluster(cluster, &page.card))),
             Panel::Timeline => page.timeline.as_ref().map(|timeline| {
-                panels.timeline(timeline, self.shown().playback.now(), TimelineExtras::default())
+                panels.timeline(
+                    timeline,
+                    self.embedded.player().playback.now(),
+                    TimelineExtras::default(),
+                )
             }),
             Panel::Tab(Tab::Roles) => page.roles.as_ref().map(|roles| panels.roles(roles)),
             Panel::Tab(Tab::Logs) => page.logs.as_ref().map(|logs| panels.logs(logs, None, None)),

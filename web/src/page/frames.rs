@@ -9,7 +9,7 @@ use crate::player::surface::Surface;
 use crate::ports::{self, KeyboardFocus};
 use view::Page;
 use view_player::geometry::OverviewLayout;
-use view_player::{Player, PlayerMsg};
+use view_player::{AnyPlayer, PlayerMsg};
 use yew::prelude::*;
 
 impl PlayerRoot for App {
@@ -17,12 +17,12 @@ impl PlayerRoot for App {
         &mut self.surface
     }
 
-    fn shown(&self) -> &Player {
+    fn on_screen(&self) -> &AnyPlayer {
         self.lab.on_screen()
     }
 
     fn refresh(&mut self, ctx: &Context<Self>) -> bool {
-        self.surface.mark_page(self.lab.player());
+        self.surface.mark_page(self.lab.on_screen());
         self.request_missing_tools(ctx);
 
         let is_wide = !self.is_framed
@@ -61,7 +61,7 @@ impl PlayerRoot for App {
         let effects = self.lab.dispatch(PlayerMsg::Tick(elapsed));
 
         // The stage has no handles: Yew moves its parts.
-        if self.surface.keeps_page(self.lab.player(), elapsed)
+        if self.surface.keeps_page(self.lab.on_screen(), elapsed)
             && effects.is_empty()
             && self.page.stage.is_none()
         {

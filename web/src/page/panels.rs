@@ -126,7 +126,8 @@ impl App {
     pub(super) fn dialog(&self) -> Html {
         let chrome = &self.page.chrome;
         let language = chrome.language;
-        let context = DialogContext::of(self.lab.player(), Rc::clone(&chrome.header), chrome.theme);
+        let context =
+            DialogContext::of(self.lab.on_screen(), Rc::clone(&chrome.header), chrome.theme);
         html! {
             <DialogHost
                 key={format!("{} dialog", language.code())}

@@ -14,7 +14,7 @@ pub(super) struct Stored {
     keeper: RunKeeper,
     /// The progress and the lessons as this tab has read them last.
     course_progress: CourseProgress,
-    /// The number of unsaved runs and lessons that the store knows of.
+    /// The number of unsaved runs and lessons that the lab knows of.
     reported_unsaved: usize,
 }
 
@@ -45,7 +45,7 @@ impl Stored {
         ports::with_saved_runs(|runs| self.keeper.follow_last(lab, runs, now));
     }
 
-    /// The message for the store if the number of unsaved runs and lessons has changed.
+    /// The message for the lab if the number of unsaved runs and lessons has changed.
     pub(super) fn unsaved_change(&mut self) -> Option<Msg> {
         let others =
             [Work::LongRun, Work::Lessons].into_iter().filter(|work| !ports::is_saved(*work));

@@ -7,7 +7,7 @@ use super::panes::Pane;
 use super::surface::{Surface, SurfaceMsg};
 use crate::ports;
 use gloo_timers::callback::Timeout;
-use view_player::{Player, PlayerMsg};
+use view_player::{AnyPlayer, PlayerMsg};
 use yew::prelude::*;
 
 /// The time after which a slice gives way to the browser, in milliseconds.
@@ -24,7 +24,7 @@ pub(crate) trait PlayerRoot: Component {
     fn surface(&mut self) -> &mut Surface;
 
     /// The player that is shown.
-    fn shown(&self) -> &Player;
+    fn on_screen(&self) -> &AnyPlayer;
 
     /// Recomputes the view model.
     fn refresh(&mut self, ctx: &Context<Self>) -> bool;
@@ -39,12 +39,10 @@ pub(crate) trait PlayerRoot: Component {
     fn resume_work(&mut self);
 
     fn needs_ticks(&self) -> bool {
-        self.shown().needs_ticks()
+        self.on_screen().needs_ticks()
     }
 
-    fn has_deferred_work(&self) -> bool {
-        self.shown().has_deferred_work()
-    }
+    fn has_deferred_work(&self) -> bool;
 
     fn is_unsaved(&self) -> bool {
         false
@@ -122,7 +120,7 @@ pub(crate) trait PlayerRoot: Component {
 
     /// Scrolls the lists. The frame reuses the layout that this needs.
     fn before_paint(&mut self) {
-        let is_moving = self.shown().is_moving();
+        let is_moving = self.on_screen().is_moving();
         let surface = self.surface();
         if core::mem::take(&mut surface.reveals_row) {
             ports::reveal_open_row(&surface.playground);

@@ -9,7 +9,7 @@ use crate::ports;
 use core::f64::consts::TAU;
 use litemap::LiteMap;
 use sim::MessageId;
-use view_player::Player;
+use view_player::AnyPlayer;
 use view_player::drawing::{MessageDrawing, timer_offset};
 use view_player::geometry::{OverviewLayout, Point, Ring, Round, Scale, translate};
 use view_player::panel::{ClusterPanel, Motion};
@@ -40,7 +40,7 @@ pub(crate) struct Scene {
 
 impl Scene {
     /// The frame of a player with this ring, and without a scrubber or an overview.
-    pub(crate) fn of(player: &Player, cluster: Option<&ClusterPanel>, sizes: &Sizes) -> Self {
+    pub(crate) fn of(player: &AnyPlayer, cluster: Option<&ClusterPanel>, sizes: &Sizes) -> Self {
         Self {
             motion: Motion::of(player),
             ring: cluster.map(|cluster| cluster.layout(sizes.stage)),

@@ -11,7 +11,7 @@ use view_player::choice::{FocusTarget, MenuTarget};
 use view_player::geometry::{Scale, Size};
 use view_player::panel::{ListingView, MenuView};
 use view_player::tools::{CardPanel, StoryMsg};
-use view_player::{Player, PlayerMsg, WhyView, keys};
+use view_player::{AnyPlayer, PlayerMsg, WhyView, keys};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -131,14 +131,14 @@ impl Surface {
     }
 
     /// Notes that the page has been computed from this player.
-    pub(crate) fn mark_page(&mut self, player: &Player) {
+    pub(crate) fn mark_page(&mut self, player: &AnyPlayer) {
         self.page_moment = (player.playback.now(), player.playback.record());
         self.page_age = 0.0;
         self.is_stale = false;
     }
 
     /// Counts a frame. True if the page still holds: only a little time has passed, without any event.
-    pub(crate) fn keeps_page(&mut self, player: &Player, elapsed: f64) -> bool {
+    pub(crate) fn keeps_page(&mut self, player: &AnyPlayer, elapsed: f64) -> bool {
         self.page_age += elapsed;
 
         let (time, record) = self.page_moment;
@@ -160,7 +160,7 @@ impl Surface {
 
     /// Prepares for a message to the player: the focus must not get lost with a control that it removes.
     /// Returns the name of the element that is to get the focus afterwards.
-    pub(crate) fn prepare(&mut self, msg: &PlayerMsg, player: &Player) -> Option<String> {
+    pub(crate) fn prepare(&mut self, msg: &PlayerMsg, player: &AnyPlayer) -> Option<String> {
         self.reveals_row |= matches!(
             msg,
             PlayerMsg::Story(StoryMsg::Open(_) | StoryMsg::Reveal(_) | StoryMsg::Seek(_))

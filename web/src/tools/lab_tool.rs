@@ -10,7 +10,7 @@ use view_player::choice::Theme;
 use view_player::geometry::Size;
 use view_player::panel::{Header, TimelinePanel};
 use view_player::words::Language;
-use view_player::{Player, Shared};
+use view_player::{AnyPlayer, Shared};
 use yew::Html;
 
 /// A place in which a tool is drawn, with its view model.
@@ -37,14 +37,14 @@ pub(crate) struct DialogContext {
 }
 
 impl DialogContext {
-    pub(crate) fn of(player: &Player, header: Rc<Header>, theme: Theme) -> Self {
+    pub(crate) fn of(player: &AnyPlayer, header: Rc<Header>, theme: Theme) -> Self {
         Self {
             header,
             theme,
             is_log: player.playback.log().is_some(),
             has_user_code: player.code().is_some(),
-            is_manual: player.playback.is_manual(),
-            has_closed_notes: player.playback.closed_notes().is_some(),
+            is_manual: player.is_manual(),
+            has_closed_notes: player.playback.run().is_some_and(|run| run.closed_notes().is_some()),
         }
     }
 }

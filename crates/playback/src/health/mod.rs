@@ -6,7 +6,7 @@
 //!
 //! `Health` counts what is true now. `Forecast` plays copies of the world ahead from an `Origin`, and then repairs
 //! faults in further copies. `StateReport` has the words and the buttons of either. An origin depends only on the
-//! script and the moment, so the store caches one forecast. A page computes it in slices, after it has painted the facts.
+//! script and the moment, so the player caches one forecast. A page computes it in slices, after it has painted the facts.
 //!
 //! A forecast agrees with a continuation that is ten times as long (`view/tests/suite/forecast.rs`). Writes commit
 //! once the named cause alone is repaired (`view/tests/suite/causes.rs`).

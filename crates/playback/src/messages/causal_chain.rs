@@ -5,18 +5,23 @@ use super::violation::{SkippedRuleView, StepKind, StepView, ViolationMark, Viola
 use super::{entry, lines, record, table};
 use crate::clock;
 use crate::playback::Playback;
+use crate::source::{Source, SourceKind};
+use crate::state::log::OpenLog;
 use raft::{Fired, Index, NodeId, Term};
 use scenario::{Language, decision, decision_in, explain_difference, rows, text};
 use sim::table::{impossible_start, needs_unknown_logs};
 use sim::{Action, CausalChain, Difference, Flight, PastDeparture, SkippedRule, Step};
 
 impl ViolationSummary {
+    /// The explanation of the property that was violated at this line of an imported log, if it is open.
+    #[must_use]
+    pub fn of_log(log: &OpenLog, language: Language) -> Option<Self> {
+        lines::causal_chain(log, language)
+    }
+
     /// The explanation of the property that was violated here, if it is open.
     #[must_use]
     pub fn of(playback: &Playback, language: Language) -> Option<Self> {
-        if let Some(log) = playback.log() {
-            return lines::causal_chain(log, language);
-        }
         let chain = playback.causal_chain()?;
         let id = chain.violation.property.id();
         let name = language.part(rows!("property"), id, 0);
@@ -202,11 +207,11 @@ fn entries(
 
 /// The step of the explanation that concerns this server last.
 #[must_use]
-pub fn violation_mark(playback: &Playback, server: NodeId) -> Option<ViolationMark> {
-    if let Some(log) = playback.log() {
-        return lines::violation_mark(log, server);
-    }
-    let chain = playback.causal_chain()?;
+pub fn violation_mark(source: &dyn Source, server: NodeId) -> Option<ViolationMark> {
+    let chain = match source.kind() {
+        SourceKind::Run(playback) => playback.causal_chain()?,
+        SourceKind::Log(log) => return lines::violation_mark(log, server),
+    };
     if !chain.involved_servers().contains(server) {
         return None;
     }
@@ -217,16 +222,19 @@ pub fn violation_mark(playback: &Playback, server: NodeId) -> Option<ViolationMa
 
 /// The mark of the server that acts at the shown moment, while a violation is explained.
 #[must_use]
-pub fn selected_step(playback: &Playback, server: NodeId) -> Option<ViolationMark> {
-    let stage_server = match playback.log() {
-        Some(log) if log.causal_chain().is_some() => log.trace.state_at_record(log.record)?.server,
-        None if playback.causal_chain().is_some() => {
+pub fn selected_step(source: &dyn Source, server: NodeId) -> Option<ViolationMark> {
+    if !source.explains_violation() {
+        return None;
+    }
+
+    let stage_server = match source.kind() {
+        SourceKind::Log(log) => log.trace.state_at_record(log.record)?.server,
+        SourceKind::Run(playback) => {
             let record = playback.timeline().world().record();
             let of_action =
                 record.action().or(record.injected_fault.as_ref()).and_then(Action::server);
             record.consequences.server.or(of_action)?
         }
-        Some(_) | None => return None,
     };
     if stage_server != server {
         return None;
@@ -236,10 +244,10 @@ pub fn selected_step(playback: &Playback, server: NodeId) -> Option<ViolationMar
 
 /// The index of the entry that the explanation is about.
 #[must_use]
-pub fn index(playback: &Playback) -> Option<Index> {
-    let violation = match playback.log() {
-        Some(log) => &log.causal_chain()?.violation,
-        None => &playback.causal_chain()?.violation,
+pub fn index(source: &dyn Source) -> Option<Index> {
+    let violation = match source.kind() {
+        SourceKind::Log(log) => &log.causal_chain()?.violation,
+        SourceKind::Run(playback) => &playback.causal_chain()?.violation,
     };
     Some(violation.index).filter(|index| Index::ZERO < *index)
 }

@@ -4,7 +4,7 @@ use log_reader::{
     Assumption, DateOrder, Export, Log, LogViolation, Options, Pattern, PatternError, Trace, Unit,
     most_notable,
 };
-use sim::Time;
+use sim::{MarkKind, Time};
 use std::rc::Rc;
 
 /// A log, and the moment of it that is shown.
@@ -124,7 +124,7 @@ impl OpenLog {
         }
     }
 
-    pub(crate) fn seek(&mut self, time: Time) {
+    pub(crate) fn seek_time(&mut self, time: Time) {
         self.now = time.min(self.trace.end());
         self.record = self.trace.record_at(self.now);
         self.explained = None;
@@ -137,10 +137,19 @@ impl OpenLog {
         self.explained = self.trace.violations().iter().position(|it| record_of(it) == self.record);
     }
 
+    /// The record of the next event of this kind, or of the one before.
+    pub(crate) fn event_near(&self, kind: MarkKind, is_forward: bool) -> Option<u64> {
+        let history = self.trace.history();
+        let here = if is_forward { self.record } else { self.record.saturating_sub(1) };
+        let (before, _) = history.marks_of(kind, here);
+        let position = if is_forward { before } else { before.checked_sub(1)? };
+        Some(history.mark_of(kind, position)?.record)
+    }
+
     /// Plays on to a time. True if it stops there or earlier: a property was violated, or the log has ended.
-    pub(crate) fn play_to(&mut self, time: Time) -> bool {
+    pub fn play_to(&mut self, time: Time) -> bool {
         let before = self.record;
-        self.seek(time);
+        self.seek_time(time);
         let is_passed = |record: &u64| before < *record && *record <= self.record;
         // Playing on from where a property was violated is not stopped by the same again.
         if let Some(record) = self.trace.violations().iter().map(record_of).find(is_passed) {
@@ -194,7 +203,7 @@ impl LogPosition {
             && grown.clusters[last].run_number().is_some();
         let mut log = grown.with(if is_rerun { last } else { self.cluster.unwrap_or(last) });
         match (self.now, log.trace.violations().get(self.violation_count).map(record_of)) {
-            (Some(now), _) => log.seek(now),
+            (Some(now), _) => log.seek_time(now),
             (None, violation) => log.seek_record(violation.unwrap_or(log.trace.record_count())),
         }
         let (patterns, error) = self.typed;

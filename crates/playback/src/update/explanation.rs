@@ -26,11 +26,6 @@ impl Playback {
 
     /// Closes the explanation, which does not come back until the reader goes to its record.
     pub fn close_explanation(&mut self) {
-        if let Some(log) = &mut self.log {
-            log.explained = None;
-        } else {
-            self.explanation.closed =
-                self.explanation.causal_chain.take().map(|chain| chain.record);
-        }
+        self.explanation.closed = self.explanation.causal_chain.take().map(|chain| chain.record);
     }
 }

@@ -11,21 +11,18 @@ impl Playback {
     /// True if the run is in manual mode at this moment.
     #[must_use]
     pub const fn is_manual(&self) -> bool {
-        self.log.is_none() && self.timeline.world().settings().manual
+        self.timeline.world().settings().manual
     }
 
     /// True if the run is in manual mode at this time.
     #[must_use]
     pub fn is_manual_at(&self, time: Time) -> bool {
-        self.log.is_none() && is_manual_at(self.timeline.branch().script(), time)
+        is_manual_at(self.timeline.branch().script(), time)
     }
 
     /// The number of steps since manual mode was switched on; none in automatic mode.
     #[must_use]
     pub fn step_number(&self) -> Option<usize> {
-        if self.log.is_some() {
-            return None;
-        }
         let since = self.timeline.world().manual_since()?;
         let steps = self.history().manual_steps();
         let done = steps.partition_point(|(_, record)| *record <= self.record());

@@ -4,7 +4,6 @@ pub(crate) mod actions;
 mod counted_actions;
 mod explanation;
 pub(crate) mod lesson;
-mod log;
 mod manual;
 mod notes;
 pub(crate) mod open;

@@ -16,9 +16,6 @@ impl Playback {
     /// The pins that the user chose, if they still hold: they do until another `pin` line applies.
     #[must_use]
     pub fn chosen_pins(&self) -> Option<&[Pin]> {
-        if self.log.is_some() {
-            return None;
-        }
         let (replaces, pins) = self.pins.as_ref()?;
         (*replaces == self.written_pins().map(|(moment, _)| moment)).then_some(pins)
     }
@@ -103,11 +100,11 @@ impl Playback {
     }
 
     /// Adds these notes to the current branch, each at its time and with its marks.
-    pub fn write_notes(&mut self, language: Language, notes: Vec<(Time, &str, Vec<Highlight>)>) {
+    pub fn write_notes(&mut self, language: Language, notes: Vec<(Time, String, Vec<Highlight>)>) {
         let mut scenario = self.scenario();
         for (time, text, marks) in notes {
             let moment = Moment::new(time);
-            scenario.add_note(moment, language, text);
+            scenario.add_note(moment, language, &text);
             let all = &mut scenario.lesson.marks;
             let position = all.partition_point(|(at, _)| *at <= moment);
             all.splice(position..position, marks.into_iter().map(|mark| (moment, mark)));

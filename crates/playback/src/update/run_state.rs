@@ -98,7 +98,6 @@ impl Playback {
             pair: _,
             pins: _,
             // These last only while the run is on screen.
-            log: _,
             unnamed_branch: _,
             heading: _,
             explanation: _,

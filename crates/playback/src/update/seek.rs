@@ -35,9 +35,6 @@ impl Playback {
 
     /// Goes to a moment: at once if it is near, otherwise [`Playback::continue_seek`] continues.
     pub fn seek(&mut self, to: Destination) -> Option<RunNotice> {
-        if self.log.is_some() {
-            return self.seek_in_log(to);
-        }
         self.leave_passage();
         match to {
             Destination::Time(time) => {
@@ -131,7 +128,7 @@ impl Playback {
     /// The notice that the run has stopped at the limit of waiting messages, if it has.
     #[must_use]
     pub fn message_limit_notice(&self) -> Option<RunNotice> {
-        let has_stopped = self.log.is_none() && self.timeline.world().has_too_many_messages();
+        let has_stopped = self.timeline.world().has_too_many_messages();
         if has_stopped { Some(RunNotice::TooManyMessages) } else { None }
     }
 
@@ -161,12 +158,9 @@ impl Playback {
         }
     }
 
-    /// Plays on to a time, over so many records at most. True if it stops there: a property was violated, a
-    /// passage of the lesson has ended, or the log has.
+    /// Plays on to a time, over so many records at most. True if it stops there: a property was violated, or a
+    /// passage of the lesson has ended.
     pub fn play_to(&mut self, time: Time, max: usize) -> bool {
-        if let Some(log) = &mut self.log {
-            return log.play_to(time);
-        }
         // After the last manual step nothing happens any more.
         let end = self.step_before(Time::NEVER).filter(|end| *end <= time);
         let done = self.timeline.play_to(end.unwrap_or(time), max);
@@ -193,30 +187,5 @@ impl Playback {
         let found = self.timeline.look_ahead(horizon, |marker| marker.mark.kind() == kind)?;
         self.timeline.play_to_record(found);
         Some(found)
-    }
-
-    fn seek_in_log(&mut self, to: Destination) -> Option<RunNotice> {
-        let log = self.log.as_mut()?;
-        let record = match to {
-            Destination::Time(time) => {
-                log.seek(time);
-                return None;
-            }
-            Destination::Record(record) => record,
-            Destination::Next => log.record + 1,
-            Destination::Previous => log.record.saturating_sub(1),
-            Destination::Event(kind, is_forward) => {
-                let history = log.trace.history();
-                let here = if is_forward { log.record } else { log.record.saturating_sub(1) };
-                let (before, _) = history.marks_of(kind, here);
-                let place = if is_forward { Some(before) } else { before.checked_sub(1) };
-                match place.and_then(|position| history.mark_of(kind, position)) {
-                    Some(marker) => marker.record,
-                    None => return Some(RunNotice::NoSuchEvent),
-                }
-            }
-        };
-        log.seek_record(record);
-        None
     }
 }

@@ -46,14 +46,14 @@ fn lines(actions: &str) -> String {
 /// The page at the end of a run, with the Status of S2.
 pub(crate) fn at_end(lines: &str) -> Lab {
     let text = format!("raft-scenario 1\n{lines}");
-    let mut store = Lab::open("", &text, Language::ENGLISH, Theme::Light);
-    store.dispatch(PlayerMsg::Seek(scenario::parse(&text).expect("a scenario").end));
-    while store.player().is_seeking() {
-        store.dispatch(PlayerMsg::Tick(0.0));
+    let mut lab = Lab::open("", &text, Language::ENGLISH, Theme::Light);
+    lab.dispatch(PlayerMsg::Seek(scenario::parse(&text).expect("a scenario").end));
+    while lab.player().is_seeking() {
+        lab.dispatch(PlayerMsg::Tick(0.0));
     }
-    store.dispatch(PlayerMsg::Select(NodeId::new(2).expect("a server")));
-    store.dispatch(Msg::OpenTool(Tool::Status));
-    store
+    lab.dispatch(PlayerMsg::Select(NodeId::new(2).expect("a server")));
+    lab.dispatch(Msg::OpenTool(Tool::Status));
+    lab
 }
 
 fn status(frame: &Page, name: &str) -> String {
@@ -72,32 +72,41 @@ pub(crate) fn rows(lines: &str, name: &str) -> Vec<String> {
 
 /// The text about S2 in each view.
 fn server_views(actions: &str) -> [(&'static str, String); 5] {
-    let store = at_end(&lines(actions));
-    let frame = Page::of(&store, false);
-    let (scene, _) = captioned(store.player(), StageSize::small(5));
-    let server = &frame.run.as_ref().unwrap().cluster.servers[1];
+    let lab = at_end(&lines(actions));
+    let frame = Page::of(&lab, false);
+    let (scene, _) = captioned(lab.player(), StageSize::small(5));
+    let server = &frame.run.as_ref().expect("the panels").cluster.servers[1];
     let ring = format!("{} {}", server.role_name(Language::ENGLISH), server.faults.join(", "));
     [
         ("ring", ring.to_lowercase()),
         ("stage", scene.describe(&scene.stage.servers[1])),
         ("status", status(&frame, "health")),
-        ("sentence", Headline::of(store.player()).detail),
+        ("sentence", Headline::of(lab.player()).detail),
         ("run", rows(&lines(actions), "S2").concat()),
     ]
 }
 
 /// The text about the network in each view but the sentence. A line that marks a fault counts as its name.
 fn network_views(actions: &str) -> [(&'static str, String); 4] {
-    let store = at_end(&lines(actions));
-    let frame = Page::of(&store, false);
-    let network = Page::of(&store.clone(), false).run.as_ref().unwrap().cluster.network.clone();
+    let lab = at_end(&lines(actions));
+    let frame = Page::of(&lab, false);
+    let network = Page::of(&lab, false).run.as_ref().expect("the panels").cluster.network.clone();
     let mut ring = network.map(|(_, labels)| labels).unwrap_or_default();
-    ring.extend(frame.run.as_ref().unwrap().cluster.groups.iter().map(|_| "partition".to_owned()));
-    for link in &frame.run.as_ref().unwrap().cluster.links {
+    ring.extend(
+        frame
+            .run
+            .as_ref()
+            .expect("the panels")
+            .cluster
+            .groups
+            .iter()
+            .map(|_| "partition".to_owned()),
+    );
+    for link in &frame.run.as_ref().expect("the panels").cluster.links {
         ring.push(if link.cut == (false, false) { link.label.clone() } else { "cut".to_owned() });
     }
 
-    let (scene, _) = captioned(store.player(), StageSize::small(5));
+    let (scene, _) = captioned(lab.player(), StageSize::small(5));
     let links = scene.links.clone();
     let mut stage: Vec<String> = links.lines.into_iter().filter_map(|line| line.fault).collect();
     stage.extend(links.legend.into_iter().flatten());
@@ -177,10 +186,10 @@ fn a_leader_is_called_cut_off_only_if_the_network_alone_keeps_it_from_a_majority
 #[test]
 fn status_counts_an_election_that_follows_a_pre_vote() {
     let text = "raft-scenario 1\nraft pre-vote on\nat 0us timeout S2\n";
-    let mut store = Lab::open("", text, Language::ENGLISH, Theme::Light);
-    store.dispatch(PlayerMsg::Seek(sim::Time::ms(140)));
-    store.dispatch(Msg::OpenTool(Tool::Status));
-    let frame = Page::of(&store, false);
+    let mut lab = Lab::open("", text, Language::ENGLISH, Theme::Light);
+    lab.dispatch(PlayerMsg::Seek(sim::Time::ms(140)));
+    lab.dispatch(Msg::OpenTool(Tool::Status));
+    let frame = Page::of(&lab, false);
     assert_eq!(["elections started", "elections won"].map(|row| status(&frame, row)), ["1", "1"]);
 }
 

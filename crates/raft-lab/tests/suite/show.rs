@@ -152,16 +152,16 @@ fn a_run_looks_the_same_when_its_log_is_opened() {
         let (mut run, mut log) = (open(&format!("lesson/{lesson};lab")), open(""));
         log.dispatch(Msg::Import(ImportMsg::Open("run.jsonl".to_owned(), trace)));
         for ms in (100..=1_000).step_by(100) {
-            for store in [&mut run, &mut log] {
-                store.dispatch(PlayerMsg::Seek(Time::ms(ms)));
+            for lab in [&mut run, &mut log] {
+                lab.dispatch(PlayerMsg::Seek(Time::ms(ms)));
             }
             let (ours, theirs) = (shown(&Page::of(&run, false)), shown(&Page::of(&log, false)));
             assert_eq!(theirs, ours, "{lesson} at {ms} ms");
             if !has_same_messages {
                 continue;
             }
-            let kinds = |store: &Lab| -> Vec<_> {
-                let messages = Motion::of(store.player()).messages.into_iter();
+            let kinds = |lab: &Lab| -> Vec<_> {
+                let messages = Motion::of(lab.on_screen()).messages.into_iter();
                 messages.map(|it| (it.id.from, it.id.to, it.kind, it.term)).collect()
             };
             let (mut ours, mut theirs) = (kinds(&run), kinds(&log));

@@ -2,7 +2,6 @@
 
 use render_picture::{Picture, UnsupportedPanel, open};
 use sim::Time;
-use view::Page;
 use view_player::choice::{Panel, Tab, Theme, Tool};
 use view_player::words::Language;
 

@@ -1,6 +1,6 @@
 //! Break it: the puzzles' addresses, hints and screen. `scenario` has the levels and the rules of a game.
 //!
-//! A `Session` holds a game, and shows it in a store of its own, which every move builds anew from the game's script.
+//! A `Session` holds a game, and shows it in a player of its own, which every move builds anew from the game's script.
 //! The picture therefore cannot differ from the run that was judged, at any rate of clicks.
 
 mod address;

@@ -27,6 +27,20 @@ pub struct Header {
 }
 
 impl Header {
+    /// The header of an imported log.
+    #[must_use]
+    pub fn of_log(log: &OpenLog, language: Language) -> Self {
+        Self {
+            title: title(log, language),
+            is_standard: log.trace.violations_and_warnings().is_empty()
+                && !log.trace.is_leaderless(),
+            is_paxos: false,
+            raft: summary(&log.trace, language),
+            servers: log.trace.servers().len() as u8,
+            engine: String::new(),
+        }
+    }
+
     /// The heading of a figure.
     #[must_use]
     pub fn figure_title(&self) -> &str {
@@ -41,9 +55,6 @@ impl Header {
 
     /// The title and the badge of the shown run or log.
     pub fn of(player: &Player) -> Self {
-        if let Some(log) = player.playback.log() {
-            return of_log(log, player.language);
-        }
         let world = player.timeline().world();
         // With the rules put back, a run is not what its title says.
         let is_other = player.playback.pair().is_some_and(|pair| pair.is_changed);
@@ -124,17 +135,6 @@ pub fn other_settings(settings: &Settings, language: Language) -> Vec<String> {
         }
     }
     parts
-}
-
-fn of_log(log: &OpenLog, language: Language) -> Header {
-    Header {
-        title: title(log, language),
-        is_standard: log.trace.violations_and_warnings().is_empty() && !log.trace.is_leaderless(),
-        is_paxos: false,
-        raft: summary(&log.trace, language),
-        servers: log.trace.servers().len() as u8,
-        engine: String::new(),
-    }
 }
 
 /// The name of the log; pasted lines have none of their own.

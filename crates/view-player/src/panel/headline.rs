@@ -43,7 +43,6 @@ impl Headline {
         if player.surroundings.has_why
             || player.surroundings.headline == HeadlineRoom::Panel
             || player.playback.is_manual()
-            || player.playback.log().is_some()
         {
             return None;
         }

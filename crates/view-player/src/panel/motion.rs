@@ -2,8 +2,8 @@
 
 use super::clock::clock;
 use super::pending::oldest_first;
-use crate::state::player::Player;
-use playback::OpenLog;
+use crate::state::player::AnyPlayer;
+use playback::{OpenLog, SourceKind};
 use raft::{NodeId, Term, Timer};
 use scenario::text;
 use sim::{Delivery, Duration, InFlight, MessageId, MessageKind, Time, World};
@@ -42,12 +42,13 @@ impl Motion {
 
     /// The current positions.
     #[must_use]
-    pub fn of(player: &Player) -> Self {
-        if let Some(log) = player.playback.log() {
-            return of_log(log);
-        }
-        let mut motion = Self::of_run(player.timeline().world());
-        if let Some(number) = player.playback.step_number() {
+    pub fn of(player: &AnyPlayer) -> Self {
+        let run = match player.playback.kind() {
+            SourceKind::Run(run) => run,
+            SourceKind::Log(log) => return of_log(log),
+        };
+        let mut motion = Self::of_run(run.timeline().world());
+        if let Some(number) = run.step_number() {
             motion.clock = text!(player.language, "step-number", number = number);
         }
         motion

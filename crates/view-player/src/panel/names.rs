@@ -1,6 +1,6 @@
 //! The names that the servers of an imported log have there.
 
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use playback::messages::is_named_by_number;
 use raft::NodeId;
 
@@ -9,7 +9,7 @@ use raft::NodeId;
 pub struct ServerNames(Vec<(NodeId, String)>);
 
 impl ServerNames {
-    pub(super) fn of(player: &Player) -> Self {
+    pub(super) fn of(player: &AnyPlayer) -> Self {
         let Some(trace) = player.imported_trace() else { return Self::default() };
         let unusual = trace.servers().iter().filter(|(id, name)| !is_named_by_number(*id, name));
         Self(unusual.cloned().collect())

@@ -1,6 +1,7 @@
 //! The notice about something that did not work as asked.
 
 use crate::state::notice::{Notice, OptionError};
+use crate::state::player::AnyPlayer;
 use crate::state::player::Player;
 use crate::text::words::Language;
 use scenario::limits::{MAX_NOTES, MAX_TEXT_BYTES};
@@ -28,7 +29,7 @@ impl NoticeView {
 
     /// The notice that a player shows.
     #[must_use]
-    pub fn of(player: &Player) -> Option<Self> {
+    pub fn of(player: &AnyPlayer) -> Option<Self> {
         let notice = player.notices.shown.as_ref()?;
         let language = player.language;
         let (is_error, text) = match notice {

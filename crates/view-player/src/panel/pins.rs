@@ -59,7 +59,7 @@ impl PinsPanel {
             }
             None => player.playback.pins(),
         };
-        (!pins.is_empty() && player.playback.log().is_none()).then(|| Self::with(player, pins))
+        if pins.is_empty() { None } else { Some(Self::with(player, pins)) }
     }
 
     fn with(player: &Player, pins: Vec<Pin>) -> Self {

@@ -4,8 +4,8 @@ use super::cluster::separate_clusters;
 use super::names::ServerNames;
 use crate::geometry::ExtraRoles;
 use crate::geometry::roles::RolePair;
-use crate::state::player::Player;
-use playback::{ObservedCluster, UnknownValues, deciding_configuration};
+use crate::state::player::AnyPlayer;
+use playback::{ObservedCluster, deciding_configuration};
 use raft::{NodeId, Term};
 use scenario::Language;
 use scenario::counts::majority;
@@ -32,11 +32,11 @@ pub struct RolesPanel {
 
 impl RolesPanel {
     pub(crate) fn of(
-        player: &Player,
+        player: &AnyPlayer,
         shown: &ObservedCluster<'_>,
         pointed_arrow: Option<RolePair>,
     ) -> Self {
-        let unknown = UnknownValues::of(&player.playback).role;
+        let unknown = player.playback.unknown_values().role;
         let known = shown.servers.iter().filter(|server| !unknown.contains(server.id));
         Self {
             servers: known.map(|server| (server.id, server.role, server.term)).collect(),

@@ -2,9 +2,18 @@
 
 use super::player::Player;
 use super::user_code::{UserCode, needs_reference_server};
+use playback::Source;
 use scenario::Scenario;
 use scenario::link::LinkError;
 use sim::Action;
+
+impl<S: Source + ?Sized> Player<S> {
+    /// The code that the servers of this run have in the place of ours.
+    pub fn code(&self) -> Option<&UserCode> {
+        self.world()?.settings().user_servers?;
+        self.user_code.as_ref()
+    }
+}
 
 impl Player {
     /// The link to this moment, as a fragment.
@@ -32,15 +41,6 @@ impl Player {
             end: self.timeline().now(),
             ..self.with_code(self.playback.judged_scenario())
         })
-    }
-
-    /// The code that the servers of this run have in the place of ours.
-    pub fn code(&self) -> Option<&UserCode> {
-        if self.timeline().world().settings().user_servers.is_some() {
-            self.user_code.as_ref()
-        } else {
-            None
-        }
     }
 
     /// The scenario with the code that its servers run, as `raft-player` takes it.

@@ -2,10 +2,22 @@
 
 use super::moment::EmbedMoment;
 use super::player::Player;
+use playback::Playback;
+use playback::Source;
 use sim::{Duration, Time};
 
 /// The time for which a figure shows the cluster before something happens to it.
 const LEAD_IN: Duration = Duration::ms(50);
+
+impl<S: Source + ?Sized> Player<S> {
+    /// The last moment that has been played, or that the scenario describes.
+    pub(crate) fn known_or_written_end(&self) -> Time {
+        let run = self.playback.run();
+        let written = run.and_then(|run| Some(end_of(run, run.lesson()?.scenario.end)));
+        let written = written.unwrap_or_default();
+        self.playback.known_end().max(written)
+    }
+}
 
 impl Player {
     /// True if the script has requests, and the run has opened before all of them. A task waits for its reader instead.
@@ -30,7 +42,7 @@ impl Player {
     /// The time at which the run shows its outcome.
     #[must_use]
     pub fn outcome_time(&self) -> Time {
-        self.end_of(self.scenario().end)
+        end_of(&self.playback, self.scenario().end)
     }
 
     /// True if the first moment shows nothing of the run: it has no note, and is no table of logs without actions.
@@ -40,17 +52,6 @@ impl Player {
         let has_logs = !self.timeline().world().settings().start.is_empty();
         let is_table = has_logs && scenario.script.actions.is_empty();
         self.timeline().now() == Time::ZERO && scenario.notes.is_empty() && !is_table
-    }
-
-    /// The end of a scenario, or its last step if nothing can happen after that.
-    fn end_of(&self, end: Time) -> Time {
-        if self.playback.is_manual_at(end) { self.playback.last_moment() } else { end }
-    }
-
-    /// The last moment that has been played, or that the scenario describes.
-    pub(crate) fn known_or_written_end(&self) -> Time {
-        let written = self.playback.lesson().map_or(Time::ZERO, |it| self.end_of(it.scenario.end));
-        self.playback.known_end().max(written)
     }
 
     /// The moment that is shown, or that a long seek goes to.
@@ -82,4 +83,9 @@ impl Player {
     pub(crate) fn visible_until(&self) -> Time {
         if self.surroundings.has_lesson { self.playback.seen_until() } else { Time::NEVER }
     }
+}
+
+/// The moment that stands for this end. In manual mode, nothing happens after the last step.
+fn end_of(run: &Playback, end: Time) -> Time {
+    if run.is_manual_at(end) { run.last_moment() } else { end }
 }

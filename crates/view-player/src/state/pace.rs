@@ -94,7 +94,9 @@ impl Pace {
         }
     }
 
-    pub(crate) const fn is_playing(&self) -> bool {
+    /// True if it plays.
+    #[must_use]
+    pub const fn is_playing(&self) -> bool {
         self.is_playing
     }
 

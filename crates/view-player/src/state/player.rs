@@ -24,21 +24,21 @@ use crate::text::words::Language;
 use crate::tools::algorithm::state::AlgorithmState;
 use crate::tools::forecast::state::Forecasts;
 use crate::tools::story::state::StoryState;
+use playback::Source;
 use playback::failover::Bracket;
 use playback::messages::StateReport;
-use playback::{ActionResult, Health, Playback, RunNotice};
+use playback::{ActionResult, Health, OpenLog, Playback, RunNotice};
 use raft::NodeId;
 use sim::table::{impossible_start, needs_unknown_logs};
-use sim::{Action, Branch, BranchId, Duration, MessageId, Time, Timeline};
+use sim::{Action, Branch, BranchId, Duration, MessageId, Script, Time, Timeline, World};
 use std::fmt::Debug;
 
-/// A run or an imported log at one moment, with its pace, its window and the selection.
+/// A run at one moment, with its pace, its window and the selection. A `Player<OpenLog>` has an imported log in the
+/// run's place, and with it none of the methods that need a simulator.
 ///
 /// Its owner changes the public fields only between [`Player::begin`] and [`Player::finish`].
 #[derive(Clone, Debug)]
-pub struct Player {
-    /// The run or the log that is shown, at its moment.
-    pub playback: Playback,
+pub struct Player<S: ?Sized = Playback> {
     /// The user code that the run's servers may have in the place of ours.
     pub user_code: Option<UserCode>,
     /// Grows whenever the run is changed or replaced.
@@ -105,7 +105,13 @@ pub struct Player {
     /// The changes of the run that the owner has not taken yet.
     pub journal: Journal,
     pub(crate) versions: Versions,
+
+    /// The run or the log, at its moment. Only the last field can be a `dyn Source`.
+    pub playback: S,
 }
+
+/// The player of a run or of an imported log, for the panels that show both.
+pub type AnyPlayer = Player<dyn Source>;
 
 /// The latest changes of a run, for an owner that can undo them.
 #[derive(Clone, Debug, Default)]
@@ -125,6 +131,9 @@ pub trait Handler: Debug {
     /// Handles a message that `update/handlers.rs` has routed to this tool.
     fn handle(&self, _: &mut Player, _: PlayerMsg) {}
 
+    /// The same beside an imported log.
+    fn handle_in_log(&self, _: &mut Player<OpenLog>, _: PlayerMsg) {}
+
     /// Reacts to a change of the run or the moment. It is called after every message.
     fn after_message(&self, _: &mut Player) {}
 
@@ -142,33 +151,29 @@ pub trait Handler: Debug {
     fn resume_work(&self, _: &mut Player) {}
 }
 
-impl Player {
-    /// Shows this run, paused.
-    #[must_use]
-    pub fn new(playback: Playback, language: Language, toolbox: PlayerTools) -> Self {
-        let long_timeout = long_timeout(&playback);
+impl<S: Source> Player<S> {
+    /// Shows this source with all defaults.
+    pub(crate) fn paused(playback: S, language: Language, toolbox: PlayerTools) -> Self {
         let mut pace = Pace::default();
-        pace.adapt_to_election_timeout(long_timeout);
         pace.pause();
-        let writes = Writes::of(playback.timeline().branch().script());
 
         Self {
-            is_start_impossible: is_start_impossible(&playback),
+            is_start_impossible: false,
             playback,
             user_code: None,
             revision: 0,
             action_count: 0,
             pace,
-            long_timeout,
+            long_timeout: None,
             clip: None,
-            window: Window { from: Time::ZERO, length: Window::default_length(long_timeout) },
+            window: Window { from: Time::ZERO, length: Window::default_length(None) },
             bracket: None,
             selected: SelectionState::default(),
             queried_entry: None,
             edited_value: String::new(),
             group_draft: None,
-            console: Console { input: writes.suggestion(), ..Console::default() },
-            writes,
+            console: Console::default(),
+            writes: Writes::of(&Script::default()),
             open_request: None,
             language,
             surroundings: Surroundings::default(),
@@ -188,25 +193,93 @@ impl Player {
             versions: Versions::default(),
         }
     }
+}
 
+impl<S: Source + ?Sized> Player<S> {
     /// True if it changes with time: the run moves, the compared one catches up, or a line is searched.
     #[must_use]
     pub fn needs_ticks(&self) -> bool {
-        self.is_moving()
-            || self.is_seeking()
-            || self.playback.pair().is_some_and(|pair| pair.is_behind)
+        self.is_moving() || self.is_seeking() || self.is_catching_up()
+    }
+
+    /// True if the compared run has not reached the moment yet.
+    pub(crate) fn is_catching_up(&self) -> bool {
+        self.playback.run().and_then(Playback::pair).is_some_and(|pair| pair.is_behind)
+    }
+
+    /// True if it has a run in manual mode.
+    #[must_use]
+    pub fn is_manual(&self) -> bool {
+        self.playback.run().is_some_and(Playback::is_manual)
+    }
+
+    /// The simulated cluster, which an imported log lacks.
+    #[must_use]
+    pub fn world(&self) -> Option<&World> {
+        Some(self.playback.run()?.timeline().world())
     }
 
     /// True if the run is seeking a distant moment, or searching for one.
     #[must_use]
-    pub const fn is_seeking(&self) -> bool {
-        self.playback.is_seeking() || self.algorithm.search.is_some()
+    pub fn is_seeking(&self) -> bool {
+        self.playback.run().is_some_and(Playback::is_seeking) || self.algorithm.search.is_some()
     }
 
     /// The panels that the owner shows.
     #[must_use]
-    pub const fn surroundings(&self) -> Surroundings {
+    pub fn surroundings(&self) -> Surroundings {
         self.surroundings
+    }
+
+    /// True if the run is playing or seeking.
+    #[must_use]
+    pub fn is_moving(&self) -> bool {
+        self.pace.is_playing() || self.playback.run().is_some_and(Playback::is_seeking)
+    }
+
+    /// The log of another cluster, if one is shown.
+    #[must_use]
+    pub fn imported_trace(&self) -> Option<&log_reader::Trace> {
+        self.playback.log().map(|log| &*log.trace)
+    }
+
+    /// The message that was clicked.
+    #[must_use]
+    pub fn selected_message(&self) -> Option<MessageId> {
+        self.selected.message()
+    }
+
+    /// The timeline shows the part where the moment is.
+    pub fn scroll_window_to_now(&mut self) {
+        let since = self.world().and_then(World::manual_since).unwrap_or_default();
+        // A run that has just become manual keeps showing its past, until there is a step to show.
+        let awaits_first_step =
+            Time::ZERO < since && since == self.playback.now() && !self.layout.shows_steps;
+        let shows_steps = self.is_manual() && !awaits_first_step;
+        if core::mem::replace(&mut self.layout.shows_steps, shows_steps) != shows_steps {
+            self.window = if shows_steps {
+                Window { from: since, length: Window::STEPS }
+            } else {
+                Window { from: Time::ZERO, length: Window::default_length(self.long_timeout) }
+            };
+        }
+        match self.clip_window() {
+            Some(window) => self.window = window,
+            None => self.window.show(self.playback.now()),
+        }
+    }
+}
+
+impl Player {
+    /// Shows this run, paused.
+    #[must_use]
+    pub fn new(playback: Playback, language: Language, toolbox: PlayerTools) -> Self {
+        let mut player = Self::paused(playback, language, toolbox);
+        player.is_start_impossible = is_start_impossible(&player.playback);
+        player.adapt_to_election_timeout();
+        player.writes = Writes::of(player.timeline().branch().script());
+        player.console.input = player.writes.suggestion();
+        player
     }
 
     /// The same moment of the other run of a comparison, to look at.
@@ -221,28 +294,10 @@ impl Player {
         Some(other)
     }
 
-    /// True if the run is playing or seeking.
-    #[must_use]
-    pub const fn is_moving(&self) -> bool {
-        self.pace.is_playing() || self.playback.is_seeking()
-    }
-
     /// The run, with all its branches.
     #[must_use]
     pub const fn timeline(&self) -> &Timeline {
         self.playback.timeline()
-    }
-
-    /// The log of another cluster, if one is shown.
-    #[must_use]
-    pub fn imported_trace(&self) -> Option<&log_reader::Trace> {
-        self.playback.log().map(|log| &*log.trace)
-    }
-
-    /// The message that was clicked.
-    #[must_use]
-    pub const fn selected_message(&self) -> Option<MessageId> {
-        self.selected.message()
     }
 
     /// Adapts the speed and the window to a change of the election timeout, unless the user has chosen others.
@@ -253,26 +308,6 @@ impl Player {
         }
         self.pace.adapt_to_election_timeout(timeout);
         self.long_timeout = timeout;
-    }
-
-    /// The timeline shows the part where the moment is.
-    pub fn scroll_window_to_now(&mut self) {
-        let since = self.timeline().world().manual_since().unwrap_or_default();
-        // A run that has just become manual keeps showing its past, until there is a step to show.
-        let awaits_first_step =
-            Time::ZERO < since && since == self.playback.now() && !self.layout.shows_steps;
-        let shows_steps = self.playback.is_manual() && !awaits_first_step;
-        if core::mem::replace(&mut self.layout.shows_steps, shows_steps) != shows_steps {
-            self.window = if shows_steps {
-                Window { from: since, length: Window::STEPS }
-            } else {
-                Window { from: Time::ZERO, length: Window::default_length(self.long_timeout) }
-            };
-        }
-        match self.clip_window() {
-            Some(window) => self.window = window,
-            None => self.window.show(self.playback.now()),
-        }
     }
 
     /// Performs an action at this moment.

@@ -4,9 +4,11 @@ use super::player::Player;
 use crate::state::choice::Tab;
 use crate::state::toolbox::ToolId;
 use playback::Health;
+use playback::Source;
+use playback::SourceKind;
 use playback::messages::StateReport;
 
-impl Player {
+impl<S: Source + ?Sized> Player<S> {
     /// Shows this panel in the place of the selection.
     pub fn show_panel(&mut self, tab: Tab) {
         self.layout.tab = Some(tab);
@@ -18,6 +20,24 @@ impl Player {
         self.layout.tab.unwrap_or_else(|| self.first_tab())
     }
 
+    /// True if Why explains single records instead of the story: by the algorithm, or else in sentences. Only those
+    /// have console output.
+    pub(crate) fn shows_records(&self) -> bool {
+        let has_console = self.world().is_some_and(|world| !world.console().is_empty());
+        let by_default = self.is_manual() || has_console;
+        self.story.is_stepping || self.story.wants_records.unwrap_or(by_default)
+    }
+
+    /// The shown panel until the user chooses one. The pending messages of manual mode have Why's tab.
+    pub fn first_tab(&self) -> Tab {
+        match self.playback.kind() {
+            SourceKind::Run(run) if run.causal_chain().is_none() && !run.is_manual() => Tab::Logs,
+            SourceKind::Run(_) | SourceKind::Log(_) => Tab::Why,
+        }
+    }
+}
+
+impl Player {
     /// The state of the cluster with these facts, and with a forecast if there can be one.
     pub fn report(&self, health: &Health) -> StateReport {
         let forecast =
@@ -63,24 +83,5 @@ impl Player {
     #[must_use]
     pub fn has_notes(&self) -> bool {
         self.playback.lesson().is_some_and(|lesson| !lesson.scenario.notes.is_empty())
-    }
-
-    /// True if Why explains single records instead of the story: by the algorithm, or else in sentences. Only those
-    /// have console output.
-    pub(crate) fn shows_records(&self) -> bool {
-        let has_console = !self.timeline().world().console().is_empty();
-        let by_default =
-            self.playback.log().is_none() && (self.playback.is_manual() || has_console);
-        self.story.is_stepping || self.story.wants_records.unwrap_or(by_default)
-    }
-
-    /// The shown panel until the user chooses one. The pending messages of manual mode have Why's tab.
-    pub fn first_tab(&self) -> Tab {
-        let shows_violation = self.playback.causal_chain().is_some();
-        if shows_violation || self.playback.is_manual() || self.playback.log().is_some() {
-            Tab::Why
-        } else {
-            Tab::Logs
-        }
     }
 }

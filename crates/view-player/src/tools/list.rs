@@ -6,8 +6,9 @@ use super::card::state::CardPlace;
 use super::story::view::StoryView;
 use super::violation::view::ViolationView;
 use super::{algorithm, card, forecast, story, violation};
-use crate::state::player::{Player, PlayerTools};
+use crate::state::player::{AnyPlayer, Player, PlayerTools};
 use crate::state::toolbox::ToolId;
+use playback::OpenLog;
 
 /// Some tools, in the two parts that a page installs.
 #[derive(Clone, Debug, Default)]
@@ -24,15 +25,17 @@ pub struct ToolSet {
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Viewers {
     pub(crate) card: Option<fn(&Player, CardPlace) -> CardPanel>,
-    pub(crate) story: Option<fn(&Player) -> Option<StoryView>>,
+    pub(crate) log_card: Option<fn(&Player<OpenLog>) -> CardPanel>,
+    pub(crate) story: Option<fn(&AnyPlayer) -> Option<StoryView>>,
     pub(crate) algorithm: Option<fn(&Player) -> Option<AlgorithmView>>,
-    pub(crate) violation: Option<fn(&Player) -> Option<ViolationView>>,
+    pub(crate) violation: Option<fn(&AnyPlayer) -> Option<ViolationView>>,
 }
 
 impl Viewers {
     /// Adds the viewers of further tools.
     pub fn extend(&mut self, more: Self) {
         self.card = self.card.or(more.card);
+        self.log_card = self.log_card.or(more.log_card);
         self.story = self.story.or(more.story);
         self.algorithm = self.algorithm.or(more.algorithm);
         self.violation = self.violation.or(more.violation);
@@ -59,6 +62,7 @@ impl ToolSet {
         set.toolbox.add(ToolId::Story, &story::Story);
         set.toolbox.add(ToolId::Forecast, &forecast::Forecaster);
         set.viewers.card = Some(card::view);
+        set.viewers.log_card = Some(card::view_of_log);
         set.viewers.story = Some(StoryView::of);
         set
     }

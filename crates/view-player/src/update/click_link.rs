@@ -16,7 +16,7 @@ impl Player {
         let is_on_link = |id: MessageId| [(one, other), (other, one)].contains(&(id.from, id.to));
         let messages = self.timeline().world().messages().filter(|it| is_on_link(it.id));
         let first = messages.min_by_key(|it| it.arrives_at)?;
-        if self.playback.log().is_none() { Some(first.id) } else { None }
+        Some(first.id)
     }
 
     /// Replaces a click on a link by its meaning, and returns any other message as it is.
@@ -30,8 +30,7 @@ impl Player {
 
     /// The meaning of a click on a link: the message that has just passed there, or else the link.
     fn click_link(&mut self, one: NodeId, other: NodeId) -> PlayerMsg {
-        let is_playing =
-            self.pace.is_playing() && !self.playback.is_manual() && self.playback.log().is_none();
+        let is_playing = self.pace.is_playing() && !self.playback.is_manual();
         let caught = if is_playing { self.find_clicked_message(one, other) } else { None };
         caught.map_or(PlayerMsg::OpenMenu(MenuTarget::Link(one, other)), PlayerMsg::SelectMessage)
     }

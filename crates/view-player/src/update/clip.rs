@@ -4,6 +4,7 @@ use crate::state::clip::{AtEnd, Span};
 use crate::state::moment::EmbedMoment;
 use crate::state::player::Player;
 use crate::state::window::Window;
+use playback::Source;
 use sim::{Duration, Time};
 
 /// The divisor for the space after the known part of a clip without an end.
@@ -11,7 +12,7 @@ const BEYOND: u64 = 40;
 /// The shortest window of a clip.
 const MIN_WINDOW: Duration = Duration::ms(10);
 
-impl Player {
+impl<S: Source + ?Sized> Player<S> {
     /// The bounds of playing. Without a clip, the run starts at 0 and has no end.
     #[must_use]
     pub fn span(&self) -> Span {
@@ -22,12 +23,20 @@ impl Player {
     #[must_use]
     pub fn clip_window(&self) -> Option<Window> {
         let end = self.clip.as_ref()?.span.end;
-        let known = self.known_or_written_end().max(self.timeline().now());
+        let known = self.known_or_written_end().max(self.playback.now());
         // A handle at the very edge of a line that goes on would be cut.
         let to = end.map_or(known + Duration(known.0 / BEYOND), |end| end.time);
         Some(Window { from: Time::ZERO, length: to.since(Time::ZERO).max(MIN_WINDOW) })
     }
 
+    pub(super) fn is_at_end(&self) -> bool {
+        let end = self.span().end.map(|end| end.time);
+        let end = end.or_else(|| self.playback.log().map(|log| log.trace.end()));
+        end.is_some_and(|end| end <= self.playback.now())
+    }
+}
+
+impl Player {
     /// True if a clip still shows the outcome with which it opened. Play then starts from the beginning.
     #[must_use]
     pub fn is_at_outcome(&self) -> bool {
@@ -73,12 +82,6 @@ impl Player {
 
     pub(crate) fn not_beyond_end(&self, time: Time) -> Time {
         self.span().end.map_or(time, |end| time.min(end.time.max(self.timeline().now())))
-    }
-
-    fn is_at_end(&self) -> bool {
-        let end = self.span().end.map(|end| end.time);
-        let end = end.or_else(|| self.playback.log().map(|log| log.trace.end()));
-        end.is_some_and(|end| end <= self.playback.now())
     }
 
     pub(crate) fn stop_or_loop_at_end(&mut self) {

@@ -11,6 +11,8 @@ use crate::state::player::Player;
 use crate::state::selection::Selection;
 use crate::state::versions::Parts;
 use crate::state::window::Window;
+use playback::Playback;
+use playback::Source;
 use sim::{BranchId, Time};
 
 /// The position of a paused run, as its address names it.
@@ -68,7 +70,7 @@ pub struct Before {
     window: Window,
     selection: Option<Selection>,
     notice: Option<Notice>,
-    script: (BranchId, usize),
+    script: Option<(BranchId, usize)>,
     progress: Progress,
 }
 
@@ -89,7 +91,7 @@ struct Progress {
 }
 
 /// The effect of a message on a player, as far as its owner follows it.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Change {
     /// True if the run was changed or replaced.
     pub has_other_run: bool,
@@ -99,29 +101,18 @@ pub struct Change {
     pub has_other_event: bool,
 }
 
-impl Player {
-    /// Handles a message. This is all that an owner without messages of its own needs.
-    pub fn dispatch(&mut self, msg: PlayerMsg) -> Option<Change> {
-        let msg = self.resolve_click(msg);
-        let class = msg.class();
-        if self.playback.log().is_some() && class.kind != MsgKind::View {
-            return None;
-        }
-
-        let before = self.begin(class, Some(&msg));
-        if !before.is_spent {
-            self.handle(msg);
-        }
-        Some(self.finish(before))
+impl Before {
+    pub(super) const fn is_tick(&self) -> bool {
+        matches!(self.movement, Movement::Tick(_))
     }
+}
 
-    /// Prepares for the handler of a message of this class: the player's own, or else one of the owner's.
-    pub fn begin(&mut self, class: MsgClass, msg: Option<&PlayerMsg>) -> Before {
-        let movement = msg.map_or(Movement::Other, Movement::of);
-        let mut before = Before {
+impl<S: Source + ?Sized> Player<S> {
+    pub(super) fn before(&self, class: MsgClass, msg: Option<&PlayerMsg>) -> Before {
+        Before {
             is_spent: false,
             class,
-            movement,
+            movement: msg.map_or(Movement::Other, Movement::of),
             revision: self.revision,
             position: self.paused_position(),
             moment: self.shown_moment(),
@@ -130,64 +121,27 @@ impl Player {
             notice: self.notices.shown.clone(),
             script: self.script_version(),
             progress: self.progress(),
-        };
-
-        if class.affects != Parts::NONE {
-            self.keep_log_columns(matches!(movement, Movement::Tick(_)));
         }
-
-        // Any message from the user ends a hold, and cancels a long seek.
-        if !class.is_background {
-            self.pace.is_hovered = false;
-            before.is_spent = self.cancel_seek() && matches!(msg, Some(PlayerMsg::PlayOrPause));
-        }
-        if before.is_spent {
-            self.pace.pause();
-        }
-        before
     }
 
-    /// Updates everything that depends on the result of a handler.
-    pub fn finish(&mut self, before: Before) -> Change {
-        let Before { class, movement, .. } = before;
-        let is_navigation = class.kind == MsgKind::Address;
+    /// Updates what depends on the way in which the message has moved.
+    pub(super) fn follow_movement(&mut self, before: &Before) {
+        let Before { class, movement, .. } = *before;
         let is_step = matches!(movement, Movement::Step | Movement::Record);
         let is_change = class.kind == MsgKind::Changes;
+        let has_moved = self.shown_moment() != before.moment;
 
-        if is_step || is_change || self.is_moving() || self.shown_moment() != before.moment {
+        if is_step || is_change || self.is_moving() || has_moved {
             self.story.is_stepping = is_step;
             self.forget_line(class);
         } else if self.selected.selection != before.selection {
             self.forget_line(class);
         }
 
-        if self.script_version() != before.script {
-            self.update_writes();
-        }
         // The log table keeps its columns while the run plays or steps.
         let is_continuous = is_change || matches!(movement, Movement::Tick(_) | Movement::Step);
-        if !is_continuous && self.shown_moment() != before.moment {
+        if has_moved && !is_continuous {
             self.log_columns.clear();
-        }
-
-        if self.playback.log().is_none() {
-            self.update_run_dependents(self.revision == before.revision && !is_navigation);
-        }
-        let elapsed = if let Movement::Tick(ms) = movement { ms } else { 0.0 };
-        self.update_health(elapsed, class.is_background);
-        if self.shown_moment() != before.moment {
-            self.follow_moment(&before);
-        }
-        for tool in self.toolbox.handlers() {
-            tool.after_message(self);
-        }
-        self.versions.raise(self.changed_parts(&before));
-
-        let position = self.paused_position();
-        Change {
-            has_other_run: self.revision != before.revision,
-            has_paused_elsewhere: position.is_some() && position != before.position,
-            has_other_event: position.map(Position::event) != before.position.map(Position::event),
         }
     }
 
@@ -198,21 +152,30 @@ impl Player {
         }
     }
 
-    /// Brings the window and the note to the moment. Panning looks elsewhere on purpose, until the moment moves.
-    fn follow_moment(&mut self, before: &Before) {
+    /// Brings the window to the moment, if that has moved: panning looks elsewhere on purpose. True if it has.
+    pub(super) fn follow_moment(&mut self, before: &Before) -> bool {
+        if self.shown_moment() == before.moment {
+            return false;
+        }
+
         // A drag stays on the part of the timeline that it is over.
         let (.., was_manual) = before.moment;
         let keeps_window = before.movement == Movement::Drag
             && self.window.contains(self.playback.now())
-            && self.playback.is_manual() == was_manual;
+            && self.is_manual() == was_manual;
         if !keeps_window {
             self.scroll_window_to_now();
         }
-        self.update_clip_note();
 
         if self.notices.shown == before.notice {
             self.notices.leave_moment();
         }
+        true
+    }
+
+    /// Outdates the panels that the message may have changed.
+    pub(super) fn raise_versions(&mut self, before: &Before) {
+        self.versions.raise(self.changed_parts(before));
     }
 
     /// The parts that the handler and the follow-up may have changed.
@@ -234,16 +197,102 @@ impl Player {
     fn progress(&self) -> Progress {
         Progress {
             revision: self.revision,
-            branch: self.timeline().current(),
+            branch: self.playback.branch(),
             record: self.playback.record(),
             is_moving: self.is_moving(),
             is_seeking: self.is_seeking(),
-            is_catching_up: self.playback.pair().is_some_and(|pair| pair.is_behind),
-            is_explained: self.explains_violation(),
+            is_catching_up: self.is_catching_up(),
+            is_explained: self.playback.explains_violation(),
             is_stepping: self.story.is_stepping,
             has_line: !self.algorithm.chosen.is_empty(),
             held_listing: self.algorithm.held,
-            note: self.playback.lesson().map(|lesson| lesson.note_index),
+            note: self.playback.run().and_then(Playback::lesson).map(|lesson| lesson.note_index),
+        }
+    }
+
+    /// The position of the run, unless it is playing. An imported log has none, because it has no address.
+    fn paused_position(&self) -> Option<Position> {
+        let run = self.playback.run()?;
+        if self.is_moving() {
+            return None;
+        }
+
+        let timeline = run.timeline();
+        Some(Position {
+            branch: timeline.current(),
+            time: timeline.now(),
+            record: timeline.record(),
+            note: run.lesson().map(|lesson| lesson.note_index),
+        })
+    }
+
+    /// A value that changes whenever the script of this run does.
+    fn script_version(&self) -> Option<(BranchId, usize)> {
+        let timeline = self.playback.run()?.timeline();
+        Some((timeline.current(), timeline.branch().script().actions.len()))
+    }
+
+    /// The values that the timeline's window follows: the branch, the time, and true in manual mode.
+    fn shown_moment(&self) -> (BranchId, Time, bool) {
+        (self.playback.branch(), self.playback.now(), self.is_manual())
+    }
+}
+
+impl Player {
+    /// Handles a message. This is all that an owner without messages of its own needs.
+    pub fn dispatch(&mut self, msg: PlayerMsg) -> Change {
+        let msg = self.resolve_click(msg);
+        let before = self.begin(msg.class(), Some(&msg));
+        if !before.is_spent {
+            self.handle(msg);
+        }
+        self.finish(before)
+    }
+
+    /// Prepares for the handler of a message of this class: the player's own, or else one of the owner's.
+    pub fn begin(&mut self, class: MsgClass, msg: Option<&PlayerMsg>) -> Before {
+        let mut before = self.before(class, msg);
+        if class.affects != Parts::NONE {
+            self.keep_log_columns(before.is_tick());
+        }
+
+        // Any message from the user ends a hold, and cancels a long seek.
+        if !class.is_background {
+            self.pace.is_hovered = false;
+            before.is_spent = self.cancel_seek() && matches!(msg, Some(PlayerMsg::PlayOrPause));
+        }
+        if before.is_spent {
+            self.pace.pause();
+        }
+        before
+    }
+
+    /// Updates everything that depends on the result of a handler.
+    pub fn finish(&mut self, before: Before) -> Change {
+        let Before { class, movement, .. } = before;
+        self.follow_movement(&before);
+        if self.script_version() != before.script {
+            self.update_writes();
+        }
+
+        let is_navigation = class.kind == MsgKind::Address;
+        self.update_run_dependents(self.revision == before.revision && !is_navigation);
+        let elapsed = if let Movement::Tick(ms) = movement { ms } else { 0.0 };
+        self.update_health(elapsed, class.is_background);
+        if self.follow_moment(&before) {
+            self.update_clip_note();
+        }
+
+        for tool in self.toolbox.handlers() {
+            tool.after_message(self);
+        }
+        self.raise_versions(&before);
+
+        let position = self.paused_position();
+        Change {
+            has_other_run: self.revision != before.revision,
+            has_paused_elsewhere: position.is_some() && position != before.position,
+            has_other_event: position.map(Position::event) != before.position.map(Position::event),
         }
     }
 
@@ -273,30 +322,6 @@ impl Player {
         if let Some(opened) = &mut self.open_request {
             opened.update_cost(self.playback.timeline());
         }
-    }
-
-    /// The position of the run, unless it is playing. An imported log has none, because it has no address.
-    fn paused_position(&self) -> Option<Position> {
-        if self.is_moving() || self.playback.log().is_some() {
-            return None;
-        }
-        let timeline = self.timeline();
-        Some(Position {
-            branch: timeline.current(),
-            time: timeline.now(),
-            record: timeline.record(),
-            note: self.playback.lesson().map(|lesson| lesson.note_index),
-        })
-    }
-
-    /// A value that changes whenever the script of this run does.
-    fn script_version(&self) -> (BranchId, usize) {
-        (self.timeline().current(), self.timeline().branch().script().actions.len())
-    }
-
-    /// The values that the timeline's window follows: the branch, the time, and true in manual mode.
-    fn shown_moment(&self) -> (BranchId, Time, bool) {
-        (self.timeline().current(), self.playback.now(), self.playback.is_manual())
     }
 
     /// Updates the explanation of a violated property. It is shown where the property was violated, until

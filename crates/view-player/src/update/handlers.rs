@@ -2,40 +2,58 @@
 
 use crate::state::choice::Tab;
 use crate::state::msg::PlayerMsg;
-use crate::state::notice::Notice;
 use crate::state::player::Player;
 use crate::state::request::OpenRequest;
 use crate::state::selection::Selection;
 use crate::state::surroundings::Surroundings;
 use crate::state::toolbox::ToolId;
 use crate::state::versions::Parts;
-use playback::{Destination, record_of};
+use playback::Source;
 use scenario::Pin;
 use sim::{BranchId, MessageId};
+
+impl<S: Source> Player<S> {
+    /// Tells the player which panels its owner shows.
+    pub fn set_surroundings(&mut self, surroundings: Surroundings) {
+        if core::mem::replace(&mut self.surroundings, surroundings) != surroundings {
+            self.versions.raise(Parts::ALL);
+        }
+    }
+}
 
 impl Player {
     /// Calls the handler of a message. A message for a tool waits until that tool is installed.
     pub fn handle(&mut self, msg: PlayerMsg) {
         match msg {
+            PlayerMsg::StepForward
+            | PlayerMsg::StepBack
+            | PlayerMsg::ToStart
+            | PlayerMsg::SeekBy(_)
+            | PlayerMsg::SeekPastEdge(_)
+            | PlayerMsg::Seek(_)
+            | PlayerMsg::SeekRecord(_)
+            | PlayerMsg::Jump(..)
+            | PlayerMsg::SeekArrow(_)
+            | PlayerMsg::SetSpeed(_)
+            | PlayerMsg::Zoom(_)
+            | PlayerMsg::ZoomAt(..)
+            | PlayerMsg::Pan(_)
+            | PlayerMsg::Center(_)
+            | PlayerMsg::Fit
+            | PlayerMsg::Select(_)
+            | PlayerMsg::Deselect
+            | PlayerMsg::SetLogWidth(_)
+            | PlayerMsg::OpenStack(_)
+            | PlayerMsg::CloseStack
+            | PlayerMsg::CloseViolation
+            | PlayerMsg::ExplainTerm(_)
+            | PlayerMsg::ExpandTimeline(_)
+            | PlayerMsg::SetLanguage(_) => self.handle_view_msg(&msg),
+
             PlayerMsg::Tick(ms) => self.tick(ms),
             PlayerMsg::PlayOrPause => self.play_or_pause(),
-            PlayerMsg::StepForward => self.seek_to(Destination::Next),
-            PlayerMsg::StepBack => self.seek_to(Destination::Previous),
-            PlayerMsg::ToStart => self.seek(self.span().start),
             PlayerMsg::ToEnd => self.seek(self.playback.last_moment()),
-            PlayerMsg::SeekBy(fraction) => self.seek_by(fraction),
-            PlayerMsg::SeekPastEdge(fraction) => self.seek_past_edge(fraction),
-            PlayerMsg::Seek(time) => self.seek(time),
-            PlayerMsg::SeekRecord(record) => self.seek_to(Destination::Record(record)),
             PlayerMsg::SeekAtOnce(moment) => self.seek_for_script(moment),
-            PlayerMsg::Jump(jump, forward) => self.jump(jump, forward),
-            PlayerMsg::SeekArrow(pair) => self.seek_arrow(pair),
-            PlayerMsg::SetSpeed(place) => self.pace.set_speed(place),
-            PlayerMsg::Zoom(factor) => self.zoom(factor),
-            PlayerMsg::ZoomAt(factor, at) => self.window.zoom(factor, at),
-            PlayerMsg::Pan(fraction) => self.window.pan(fraction, self.playback.known_end()),
-            PlayerMsg::Center(at) => self.window.centre_on(at),
-            PlayerMsg::Fit => self.fit(),
             PlayerMsg::SwitchBranch(id) => self.switch_branch(id),
 
             PlayerMsg::Act(action) => self.choose_action(action),
@@ -47,10 +65,8 @@ impl Player {
             PlayerMsg::Drag(id, to) => self.drag(id, to),
             PlayerMsg::CancelComposing => self.end_composing(),
 
-            PlayerMsg::Select(id) => self.selected.select(Selection::Server(id)),
             PlayerMsg::SelectMessage(id) => self.select_message(id),
             PlayerMsg::SelectSite(position) => self.selected.select(Selection::Site(position)),
-            PlayerMsg::Deselect => self.selected.clear(),
             PlayerMsg::OpenMenu(of) => self.open_menu(of),
             PlayerMsg::ToggleClusterMenu => self.open_cluster_menu(),
             PlayerMsg::ToggleCardSection(section) => self.toggle_card_section(section),
@@ -75,15 +91,7 @@ impl Player {
             PlayerMsg::SendRequest => self.send_console_command(),
             PlayerMsg::FocusConsole => self.show_panel(Tab::Client),
             PlayerMsg::OpenRequest(id) => OpenRequest::toggle(&mut self.open_request, id),
-            PlayerMsg::SetLogWidth(width) => self.layout.log_width = Some(width),
-            PlayerMsg::OpenStack(stack) => {
-                self.pace.pause();
-                self.layout.opened_stack = Some(stack);
-            }
-            PlayerMsg::CloseStack => self.layout.opened_stack = None,
             PlayerMsg::ShowLosses(is_on) => self.layout.shows_losses = is_on,
-            PlayerMsg::CloseViolation => self.playback.close_explanation(),
-            PlayerMsg::ExplainTerm(word) => self.notices.show(Notice::Word(word)),
 
             PlayerMsg::CloseLesson => self.close_lesson(),
             PlayerMsg::ReopenLesson => self.reopen_lesson(),
@@ -96,11 +104,8 @@ impl Player {
             PlayerMsg::SwapPair => self.swap_pair(),
             PlayerMsg::ToDifference => self.seek_difference(),
             PlayerMsg::EndComparison => self.playback.end_comparison(),
-            PlayerMsg::ShowViolation(position) => self.show_violation(position),
 
-            PlayerMsg::ExpandTimeline(whole) => self.layout.is_expanded = whole,
             PlayerMsg::DismissNotice => self.dismiss_notice(),
-            PlayerMsg::SetLanguage(language) => self.language = language,
 
             PlayerMsg::Algorithm(msg) => self.send_to_algorithm(msg),
             PlayerMsg::CardMsg(_) => self.delegate(ToolId::Card, msg),
@@ -109,13 +114,8 @@ impl Player {
 
             // `resolve_click` has replaced the first, and only a lab answers the second.
             PlayerMsg::ClickLink(..) | PlayerMsg::Lab(_) => {}
-        }
-    }
-
-    /// Tells the player which panels its owner shows.
-    pub fn set_surroundings(&mut self, surroundings: Surroundings) {
-        if core::mem::replace(&mut self.surroundings, surroundings) != surroundings {
-            self.versions.raise(Parts::ALL);
+            // Only an imported log lists its violations.
+            PlayerMsg::ShowViolation(_) => {}
         }
     }
 
@@ -164,15 +164,5 @@ impl Player {
         self.pace.pause();
         self.selected.clear();
         self.selected.selection = (!was_selected).then_some(Selection::Message(id));
-    }
-
-    /// Explains the violated property at this place of the list.
-    pub(crate) fn show_violation(&mut self, position: usize) {
-        let violated =
-            self.playback.log().and_then(|log| log.trace.violations().get(position)).map(record_of);
-        if let Some(record) = violated {
-            self.seek_to(Destination::Record(record));
-            self.show_panel(Tab::Why);
-        }
     }
 }

@@ -9,7 +9,7 @@ impl Player {
     /// Updates the sentence. It lags only while the run plays and the user does nothing.
     pub(super) fn update_health(&mut self, elapsed_ms: f64, is_background: bool) {
         let held = self.displayed_health.take();
-        if !self.is_moving() || self.playback.log().is_some() {
+        if !self.is_moving() {
             return;
         }
 

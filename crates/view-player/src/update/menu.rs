@@ -13,7 +13,7 @@ impl Player {
         let was_open = self.selected.is_menu_open && self.selected.selection.is_none();
         self.selected.clear();
         self.selected.is_recovery_open = false;
-        self.selected.is_menu_open = !was_open && self.playback.log().is_none();
+        self.selected.is_menu_open = !was_open;
     }
 
     pub(crate) fn open_menu(&mut self, of: MenuTarget) {
@@ -24,8 +24,7 @@ impl Player {
                 self.selected.select(Selection::Link(one.min(other), one.max(other)));
             }
         }
-        // A log offers no actions.
-        let has_menu = self.playback.log().is_none() && self.selected.selection.is_some();
+        let has_menu = self.selected.selection.is_some();
         self.selected.is_menu_open = of != MenuTarget::Nothing && has_menu;
         self.selected.is_recovery_open = false;
     }

@@ -1,16 +1,33 @@
 //! Opening a run: in a new player, or in the place of the current run.
 
 use crate::state::choice::Tab;
+use crate::state::layout::Layout;
 use crate::state::notice::Notice;
+use crate::state::player::AnyPlayer;
 use crate::state::player::{Journal, Player, PlayerTools};
 use crate::state::versions::Parts;
 use crate::text::words::Language;
+use playback::Source;
 use playback::{DEFAULT_SEED, OpenRequest, OpenResult, Playback};
 use scenario::{OpenedRun, RunSource};
 use sim::BranchId;
 
 /// The most letters that the name of a branch has.
 const MAX_NAME: usize = 40;
+
+impl<S: Source> Player<S> {
+    /// Takes over the reader's choices from the player that was shown until now, and outdates all its panels.
+    pub fn take_place_of(&mut self, shown: &AnyPlayer) {
+        self.language = shown.language;
+        self.surroundings = shown.surroundings;
+        self.pace.take_speed_of(&shown.pace);
+        self.layout =
+            Layout { shows_steps: self.layout.shows_steps, ..shown.layout.for_another_run() };
+        self.story.wants_records = shown.story.wants_records;
+        self.versions = shown.versions;
+        self.versions.raise(Parts::ALL);
+    }
+}
 
 impl Player {
     /// Opens a run, as [`scenario::open`] reads it. If that fails, shows a fresh cluster with the reason.
@@ -108,8 +125,7 @@ impl Player {
         let old = core::mem::replace(self, fresh);
 
         self.revision = old.revision + 1;
-        self.versions = old.versions;
-        self.versions.raise(Parts::ALL);
+        self.take_place_of(&old);
         self.journal = Journal {
             actions: Vec::new(),
             replaced: Some(old.playback.into_timeline().into_branches()),
@@ -118,12 +134,8 @@ impl Player {
         // The choices of the owner and the reader stay. All else was about the old run.
         self.user_code = old.user_code;
         self.clip = old.clip;
-        self.surroundings = old.surroundings;
         self.stage.subject = old.stage.subject;
         self.defers_work = old.defers_work;
-        self.pace.take_speed_of(&old.pace);
-        self.layout = old.layout.for_another_run();
-        self.story.wants_records = old.story.wants_records;
         // The last forecast's words may still hold, as after an Undo.
         self.forecasts = old.forecasts;
     }

@@ -1,15 +1,11 @@
 //! Playing, and moving in time.
 
 use super::pace::{MANUAL_SLOWER, QUIET_FASTER};
-use crate::geometry::roles::RolePair;
-use crate::state::choice::JumpTarget;
 use crate::state::moment::EmbedMoment;
-use crate::state::notice::Notice;
 use crate::state::pace::Pace;
 use crate::state::player::Player;
-use crate::state::window::Window;
 use crate::tools::algorithm::state::AlgorithmMsg;
-use playback::{Destination, Passage, RunNotice};
+use playback::Passage;
 use sim::{Duration, Time};
 
 impl Player {
@@ -100,19 +96,6 @@ impl Player {
         }
     }
 
-    /// Pauses, and goes to a moment.
-    pub(crate) fn seek_to(&mut self, to: Destination) {
-        self.pace.pause();
-        let notice = self.playback.seek(to);
-        self.notices.show_notice(notice);
-    }
-
-    /// Goes to a time. That leaves the explanation of a violation, unlike a step or a click on one of its rows.
-    pub fn seek(&mut self, time: Time) {
-        self.playback.forget_explanation();
-        self.seek_to(Destination::Time(time));
-    }
-
     /// Starts a seek to a moment, and shows its note.
     pub fn go_to(&mut self, EmbedMoment { time, record }: EmbedMoment) {
         let notice = match record {
@@ -132,78 +115,16 @@ impl Player {
             self.playback.seek_within(time, record);
         }
     }
-
-    pub(crate) fn jump(&mut self, jump: JumpTarget, forward: bool) {
-        self.pace.pause();
-        if self.playback.seek(Destination::Event(jump.kind(), forward))
-            == Some(RunNotice::NoSuchEvent)
-        {
-            self.notices.show(Notice::NothingFound(jump, forward));
-        }
-    }
-
-    /// Goes to the last time that a server took this arrow of the role diagram, or else to the first.
-    pub(crate) fn seek_arrow(&mut self, pair: RolePair) {
-        let all = self.playback.history().transitions().up_to(u64::MAX);
-        let mut taken = all.iter().filter(|transition| RolePair::of(transition) == pair);
-        let earlier = taken.clone().rfind(|transition| transition.record < self.playback.record());
-        if let Some(transition) = earlier.or_else(|| taken.next()) {
-            self.seek_to(Destination::Record(transition.record));
-        }
-    }
-
-    /// Fits the whole run into the timeline; in manual mode, its steps.
-    pub(crate) fn fit(&mut self) {
-        self.window.fit(self.playback.known_end());
-        if let Some(from) = self.timeline().world().manual_since()
-            && self.layout.shows_steps
-        {
-            let steps = self.playback.known_end().since(from).0;
-            self.window = Window { from, length: Duration(steps + steps / 8).max(Window::STEPS) };
-        }
-    }
-
-    /// Zooms around the current moment, or around the middle if that is not visible.
-    pub(crate) fn zoom(&mut self, factor: f64) {
-        let now = self.playback.now();
-        let window = self.window;
-        let middle = window.from + Duration(window.length.0 / 2);
-        self.window.zoom(factor, if window.contains(now) { now } else { middle });
-    }
-
-    /// Moves by a share of the window, within the known part.
-    pub(crate) fn seek_by(&mut self, fraction: f64) {
-        let now = self.playback.now();
-        let end = self.played_end();
-        let far = (self.window.length.0 as f64 * fraction.abs()) as u64;
-        let to = if fraction < 0.0 { now.0.saturating_sub(far) } else { now.0 + far };
-        self.seek(Time(to).min(end.max(now)));
-    }
-
-    /// Scrolls under a drag that has left the timeline, and stays within the known part.
-    pub(crate) fn seek_past_edge(&mut self, fraction: f64) {
-        let end = self.played_end().max(self.playback.now());
-        if fraction < 0.0 || self.window.to() < end {
-            self.window.pan(fraction, end);
-        }
-        self.seek(if fraction < 0.0 { self.window.from } else { self.window.to().min(end) });
-    }
-
-    /// The farthest moment that was played, or the end of the log.
-    fn played_end(&self) -> Time {
-        match self.playback.log() {
-            Some(log) => log.trace.end(),
-            None => self.timeline().branch().end(),
-        }
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::state::msg::PlayerMsg;
+    use crate::state::notice::Notice;
     use crate::text::words::Language;
     use crate::tools::list::ToolSet;
+    use playback::RunNotice;
     use scenario::limits::MAX_RECORDS;
 
     /// Many messages in every millisecond.

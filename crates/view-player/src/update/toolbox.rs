@@ -5,6 +5,43 @@ use crate::state::player::{Player, PlayerTools};
 use crate::state::selection::SelectionState;
 use crate::state::toolbox::{ToolGroup, ToolId};
 use crate::state::versions::Parts;
+use playback::Source;
+
+impl<S: Source + ?Sized> Player<S> {
+    /// The group of a tool that is not installed, although a message waits for it or a panel shows it.
+    /// `shows_violation` is true if the owner has a place for the explanation of a violation.
+    #[must_use]
+    pub fn missing_tools(&self, shows_violation: bool) -> Option<ToolGroup> {
+        let mut needed = Vec::new();
+        if self.selected.selection.is_some() || self.selected.is_menu_open {
+            needed.push(ToolId::Card);
+        }
+        if !self.toolbox.is_cancelled() {
+            if shows_violation && self.playback.explains_violation() {
+                needed.push(ToolId::Violation);
+            }
+            if self.surroundings.has_why && self.shows_algorithm() {
+                needed.push(ToolId::Algorithm);
+            }
+        }
+        self.toolbox.first_missing(&needed).map(ToolId::group)
+    }
+
+    /// True if the story is still to come.
+    #[must_use]
+    pub fn awaits_story(&self) -> bool {
+        self.toolbox.get(ToolId::Story).is_none() && !self.toolbox.is_cancelled()
+    }
+
+    /// Gives up on the missing tools.
+    pub fn cancel_missing_tools(&mut self) {
+        self.toolbox.cancel();
+        if self.toolbox.get(ToolId::Card).is_none() {
+            self.selected = SelectionState::default();
+        }
+        self.versions.raise(Parts::ALL);
+    }
+}
 
 impl Player {
     /// Passes a message to its tool, or keeps it until that is installed.
@@ -60,39 +97,5 @@ impl Player {
                 tool.resume_work(self);
             }
         }
-    }
-
-    /// The group of a tool that is not installed, although a message waits for it or a panel shows it.
-    /// `shows_violation` is true if the owner has a place for the explanation of a violation.
-    #[must_use]
-    pub fn missing_tools(&self, shows_violation: bool) -> Option<ToolGroup> {
-        let mut needed = Vec::new();
-        if self.selected.selection.is_some() || self.selected.is_menu_open {
-            needed.push(ToolId::Card);
-        }
-        if !self.toolbox.is_cancelled() {
-            if shows_violation && self.explains_violation() {
-                needed.push(ToolId::Violation);
-            }
-            if self.surroundings.has_why && self.shows_algorithm() {
-                needed.push(ToolId::Algorithm);
-            }
-        }
-        self.toolbox.first_missing(&needed).map(ToolId::group)
-    }
-
-    /// True if the story is still to come.
-    #[must_use]
-    pub fn awaits_story(&self) -> bool {
-        self.toolbox.get(ToolId::Story).is_none() && !self.toolbox.is_cancelled()
-    }
-
-    /// Gives up on the missing tools.
-    pub fn cancel_missing_tools(&mut self) {
-        self.toolbox.cancel();
-        if self.toolbox.get(ToolId::Card).is_none() {
-            self.selected = SelectionState::default();
-        }
-        self.versions.raise(Parts::ALL);
     }
 }

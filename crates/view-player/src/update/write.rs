@@ -8,9 +8,6 @@ use sim::{ClientAction, Target};
 impl Player {
     /// The command that Write sends, unless an imported log is shown.
     pub(crate) fn next_write(&self) -> Option<NextWrite> {
-        if self.playback.log().is_some() {
-            return None;
-        }
         let command = format!("{}={}", Writes::KEY, self.writes.next_value);
         Some(NextWrite::new(command, self.timeline().world()))
     }

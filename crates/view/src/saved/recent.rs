@@ -126,7 +126,7 @@ impl State {
 }
 
 impl RunKeeper {
-    /// Saves the effect of the store's last message. Every message that may add a step needs its own call.
+    /// Saves the effect of the lab's last message. Every message that may add a step needs its own call.
     pub fn follow(&mut self, lab: &mut Lab, runs: &mut SavedRuns<impl Storage>, now: u64) {
         self.apply(lab, runs, now);
         lab.work.edit = Edit::default();

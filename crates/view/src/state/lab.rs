@@ -6,20 +6,23 @@ use crate::state::dialogs::Dialogs;
 use crate::state::drawer::Drawer;
 use crate::state::effect::Effect;
 use crate::state::msg::Msg;
+use crate::state::request::Request;
 use crate::state::tool_id::ToolId;
 use crate::state::undo_history::UndoHistory;
 use crate::state::work::Work;
 use crate::tools::compare::state::CompareState;
 use crate::tools::find::question::state::Searches;
 use crate::tools::find::state::FindState;
-use crate::tools::import::state::ImportState;
+use crate::tools::import::state::ImportedLog;
 use crate::tools::scenario::state::ScenarioState;
 use crate::tools::settings::state::SettingsState;
 use crate::tools::share::state::ShareState;
 use crate::tools::table::state::{Analysis, Editor};
 use crate::tools::walkthrough::state::Walkthrough;
+use playback::OpenLog;
 use std::fmt::Debug;
 use std::rc::Rc;
+use view_player::AnyPlayer;
 use view_player::choice::Theme;
 use view_player::tools::Moment;
 use view_player::{Player, PlayerTools, Toolbox};
@@ -44,7 +47,8 @@ pub struct Lab {
     pub(crate) compare: CompareState,
     pub(crate) find: FindState,
     pub(crate) share: ShareState,
-    pub(crate) import: ImportState,
+    /// The log of another cluster, while it is shown in the run's place.
+    pub(crate) log: Option<Box<ImportedLog>>,
     /// The log editor, while it is open.
     pub(crate) editor: Option<Box<Editor>>,
     /// The answers of the log editor that were computed last.
@@ -60,15 +64,16 @@ pub struct Lab {
     pub(crate) address: String,
 }
 
-/// The part of a tool that changes the lab. The lab calls it only through this trait, so that the page can download it later.
+/// The connection to a tool, which gives that the player and its own state (`tools/handlers.rs`). The lab calls a tool
+/// only through this trait, so that the page can download it later.
 pub(crate) trait Handler: Debug {
     /// Handles a message that `update/handlers.rs` has routed to this tool.
-    fn handle(&self, _: &mut Lab, _: Msg) -> Option<Effect> {
+    fn handle(&self, _: &mut Lab, _: Msg, _: &mut Vec<Request>) -> Option<Effect> {
         None
     }
 
     /// Reacts to a change of the run or the moment. It is called after every message.
-    fn after_message(&self, _: &mut Lab) -> Option<Effect> {
+    fn after_message(&self, _: &mut Lab, _: &mut Vec<Request>) -> Option<Effect> {
         None
     }
 
@@ -113,7 +118,7 @@ impl Lab {
             compare: CompareState::default(),
             find: FindState::default(),
             share: ShareState::default(),
-            import: ImportState::default(),
+            log: None,
             editor: None,
             table_analysis: None,
             searches: Searches::default(),
@@ -131,16 +136,49 @@ impl Lab {
         &self.player
     }
 
-    /// The player that is shown: that of a walkthrough, while one is open.
+    /// The player of the imported log, if one is shown.
     #[must_use]
-    pub fn on_screen(&self) -> &Player {
-        self.walkthrough.as_ref().map_or(&self.player, |walkthrough| &walkthrough.player)
+    pub fn log_player(&self) -> Option<&Player<OpenLog>> {
+        self.log.as_ref().map(|log| &log.player)
+    }
+
+    /// The player that is shown, unless that is an imported log's: the run's, or that of its walkthrough.
+    #[must_use]
+    pub fn run_on_screen(&self) -> Option<&Player> {
+        if self.log.is_some() {
+            return None;
+        }
+        Some(self.walkthrough.as_ref().map_or(&self.player, |walkthrough| &walkthrough.player))
+    }
+
+    /// The player that is shown.
+    #[must_use]
+    pub fn on_screen(&self) -> &AnyPlayer {
+        match (&self.log, &self.walkthrough) {
+            (Some(log), _) => &log.player,
+            (None, Some(walkthrough)) => &walkthrough.player,
+            (None, None) => &self.player,
+        }
+    }
+
+    /// The player of the imported log, or else that of the run.
+    pub(crate) fn shown_mut(&mut self) -> &mut AnyPlayer {
+        match &mut self.log {
+            Some(log) => &mut log.player,
+            None => &mut self.player,
+        }
     }
 
     /// True if it changes with time.
     #[must_use]
     pub fn needs_ticks(&self) -> bool {
-        self.player.needs_ticks() || self.walkthrough.as_ref().is_some_and(|it| it.is_playing())
+        match &self.log {
+            Some(log) => log.player.needs_ticks(),
+            None => {
+                self.player.needs_ticks()
+                    || self.walkthrough.as_ref().is_some_and(|it| it.is_playing())
+            }
+        }
     }
 
     /// The same page for a reader who has learned this much before.
@@ -168,7 +206,7 @@ impl Lab {
     /// True if its files are to be read again whenever they grow.
     #[must_use]
     pub(crate) fn follows_log(&self) -> bool {
-        self.import.follows == Some(true)
+        self.log.as_ref().is_some_and(|log| log.follows == Some(true))
     }
 
     /// True if a question about this moment has been asked.

@@ -8,6 +8,7 @@ pub(crate) mod export;
 pub(crate) mod lab;
 pub(crate) mod lab_state;
 pub mod msg;
+pub(crate) mod request;
 pub(crate) mod stage;
 pub(crate) mod tool_id;
 pub(crate) mod undo_history;

@@ -164,7 +164,7 @@ impl Msg {
         match self {
             Self::Player(msg) => msg.class(),
             Self::CloseDialog | Self::SetTheme(_) => VIEW.only(Parts::NONE),
-            Self::CloseLog => VIEW,
+            Self::CloseLog | Self::NotSaved => VIEW,
             Self::Unsaved(_) => VIEW.background().only(Parts::NONE),
             Self::ShowPanel(Tab::Why | Tab::Logs | Tab::Roles)
             | Self::OpenDialog(DialogKind::Menu | DialogKind::Lessons | DialogKind::Help)
@@ -173,7 +173,6 @@ impl Msg {
             Self::CopyLink
             | Self::CopyStatus
             | Self::CopyRefused(_)
-            | Self::NotSaved
             | Self::Advance
             | Self::Share(_) => RUN,
             Self::SetScreen(_) => RUN.background(),

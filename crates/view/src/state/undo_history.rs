@@ -28,8 +28,6 @@ pub(crate) struct UndoHistory {
     pub(crate) earlier_views: Vec<OpenView>,
     /// The field in which the last change was typed, if it was. Further typing there extends that change.
     pub(crate) typing: Option<TypedField>,
-    /// The texts that were replaced in the scenario editor before they were run, the latest last.
-    pub(crate) drafts: Vec<String>,
     /// The number of runs and lessons that the browser could not store.
     pub(crate) unsaved: usize,
     /// That number when the user last closed the notice about them.

@@ -3,7 +3,7 @@
 use super::course::view::Course;
 use super::share::view::ShareView;
 use crate::state::dialogs::DialogKind;
-use crate::state::lab::{Handler, Lab};
+use crate::state::lab::Lab;
 use std::rc::Rc;
 use view_player::panel::{BranchView, keys};
 
@@ -36,9 +36,3 @@ impl Dialog {
         })
     }
 }
-
-/// The small dialogs. They have no messages of their own.
-#[derive(Debug)]
-pub(super) struct SmallDialogs;
-
-impl Handler for SmallDialogs {}

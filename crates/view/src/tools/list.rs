@@ -1,10 +1,12 @@
 //! The list of the lab's tools, by download.
 
-use super::dialog::{Dialog, SmallDialogs};
-use super::views::{Viewer, Viewers, Views};
-use super::{compare, course, find, import, scenario, settings, share, status, table, walkthrough};
-use crate::state::lab::{Handler, Lab, Toolboxes};
+use super::handlers::{
+    Compare, Course, Find, Guide, Import, Scenario, Settings, Share, SmallDialogs, Status, Table,
+};
+use super::views::{self, Viewer, Viewers};
+use crate::state::lab::{Handler, Toolboxes};
 use crate::state::tool_id::ToolId;
+use view_player::RunView;
 
 /// Some tools, in the two parts that a page installs.
 #[derive(Clone, Debug, Default)]
@@ -46,8 +48,8 @@ impl ToolSet {
     #[must_use]
     pub fn dialogs() -> Self {
         let mut set = Self::default();
-        set.add(ToolId::Dialog, &SmallDialogs, add_small_dialog);
-        set.toolbox.lab.add(ToolId::Walkthrough, &walkthrough::Guide);
+        set.add(ToolId::Dialog, &SmallDialogs, views::small_dialog);
+        set.toolbox.lab.add(ToolId::Walkthrough, &Guide);
         set
     }
 
@@ -55,14 +57,14 @@ impl ToolSet {
     #[must_use]
     pub fn tools() -> Self {
         let mut set = Self::default();
-        set.add(ToolId::Settings, &settings::Settings, settings::add_view);
-        set.add(ToolId::Scenario, &scenario::Scenario, scenario::add_view);
-        set.add(ToolId::Compare, &compare::Compare, compare::add_view);
-        set.add(ToolId::Status, &status::Status, status::add_view);
-        set.add(ToolId::Find, &find::Find, find::add_view);
-        set.add(ToolId::Table, &table::Table, table::add_view);
-        set.add(ToolId::Share, &share::Share, share::add_view);
-        set.add(ToolId::Course, &course::Course, course::add_view);
+        set.add(ToolId::Settings, &Settings, views::settings);
+        set.add(ToolId::Scenario, &Scenario, views::scenario);
+        set.add(ToolId::Compare, &Compare, views::compare);
+        set.add(ToolId::Status, &Status, views::status);
+        set.add(ToolId::Find, &Find, views::find);
+        set.add(ToolId::Table, &Table, views::table);
+        set.add(ToolId::Share, &Share, views::share);
+        set.add(ToolId::Course, &Course, views::course);
         set
     }
 
@@ -70,18 +72,13 @@ impl ToolSet {
     #[must_use]
     pub fn import() -> Self {
         let mut set = Self::default();
-        set.add(ToolId::Import, &import::Import, import::add_view);
+        set.add(ToolId::Import, &Import, views::import);
+        set.viewers.log = Some(RunView::of_log);
         set
     }
 
     fn add(&mut self, id: ToolId, handler: &'static dyn Handler, viewer: Viewer) {
         self.toolbox.lab.add(id, handler);
         self.viewers.lab.push(viewer);
-    }
-}
-
-fn add_small_dialog(lab: &Lab, views: &mut Views) {
-    if let Some(dialog) = Dialog::of(lab) {
-        views.dialog = Some(dialog);
     }
 }

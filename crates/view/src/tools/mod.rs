@@ -1,8 +1,8 @@
 //! The lab's tools: the contents of the drawer and the dialogs, and the walkthrough.
 //!
-//! Each has a folder with its view model and, if it has any, its state, messages and update. The lab may use a
-//! tool's `state.rs`, its `lab.rs` and its types; it reaches the rest only through the tool's `Handler` and its
-//! function `add_view`.
+//! Each has a folder with its view model and, if it has any, its state, messages and update. A tool gets `&Player`
+//! and its own state, changes only that state, and asks for the rest by a `Request`. `handlers.rs` and `views.rs`
+//! give each tool its arguments. Only Share's view model reads the whole lab, because a link has all that is open.
 //!
 //! The constructors of `Lab` install all tools. The page starts with none: a message for an absent tool
 //! waits, `Lab::missing_tools` names the download, and `Lab::install` returns the waiting messages.
@@ -24,6 +24,7 @@ pub(crate) mod course;
 pub(crate) mod dialog;
 pub(crate) mod drawer;
 pub(crate) mod find;
+mod handlers;
 pub(crate) mod import;
 pub(crate) mod list;
 pub(crate) mod scenario;

@@ -8,6 +8,7 @@ use crate::state::tool_id::ToolId;
 use crate::tools::table::state::TableMsg;
 use scenario::link::LinkError;
 use scenario::{Pin, ViewOption};
+use sim::Time;
 use view_figure::{fits_lesson_view, panels_of_option};
 use view_player::choice::{Tab, Tool};
 use view_player::stage::Screen;
@@ -79,6 +80,23 @@ impl Lab {
     pub(crate) fn is_task(&self) -> bool {
         self.player.code().is_none()
             && self.player.playback.lesson().is_some_and(|it| it.scenario.is_interactive())
+    }
+
+    /// True if a step of the course or of the lesson view is shown.
+    pub(crate) fn is_at_step(&self) -> bool {
+        let is_in_course =
+            self.player.playback.lesson().is_some_and(|lesson| lesson.name.is_some());
+        self.player.playback.is_at_note() && (is_in_course || self.screen() != Screen::Lab)
+    }
+
+    /// The default start of a range up to this moment. That of a step has only what happened since the previous one.
+    pub(crate) fn range_start(&self) -> Time {
+        match self.player.playback.lesson() {
+            Some(lesson) if self.is_at_step() && lesson.note_index > 0 => {
+                self.player.start_after(lesson.scenario.notes[lesson.note_index - 1].moment.at)
+            }
+            Some(_) | None => self.player.first_action_start(),
+        }
     }
 
     /// True if a shared link opens in the lab.

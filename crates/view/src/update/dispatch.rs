@@ -46,24 +46,37 @@ impl Lab {
     /// Turns a click on the stage or a link into its message, and drops what an imported log does not allow. A message
     /// that opens another run closes that log first.
     fn admit(&mut self, msg: Msg) -> Option<Msg> {
-        let is_log = self.player.playback.log().is_some();
-        #[allow(clippy::wildcard_enum_match_arm, reason = "the other messages are no clicks")]
-        let msg = match msg {
-            Msg::ClickStage(click) if !is_log => self.player.lesson_click_msg(click)?.into(),
-            Msg::Advance if !is_log => self.advance()?,
-            Msg::Player(msg) => self.player.resolve_click(msg).into(),
-            msg => msg,
-        };
-
-        if is_log {
+        if self.log.is_some() {
             match msg.class().kind {
-                MsgKind::View => {}
-                // A log has no engine.
+                MsgKind::View => return Some(msg),
                 MsgKind::Run | MsgKind::Changes => return None,
                 MsgKind::Opens | MsgKind::Address => self.close_log(),
             }
         }
-        Some(msg)
+
+        #[allow(clippy::wildcard_enum_match_arm, reason = "the other messages are no clicks")]
+        match msg {
+            Msg::ClickStage(click) => self.player.lesson_click_msg(click).map(Msg::from),
+            Msg::Advance => self.advance(),
+            Msg::Player(msg) => Some(self.player.resolve_click(msg).into()),
+            msg => Some(msg),
+        }
+    }
+
+    /// Runs the handler between the two halves of the player's own path.
+    fn handle_on_run(&mut self, msg: Msg, effects: &mut Vec<Effect>) -> Change {
+        let draft = self.draft_at_risk(&msg);
+        let own = if let Msg::Player(msg) = &msg { Some(msg) } else { None };
+        let before = self.player.begin(msg.class(), own);
+        if !before.is_spent
+            && let Some(msg) = self.filter_for_walkthrough(msg, effects)
+        {
+            self.handle_msg(msg, effects);
+        }
+        if let Some(draft) = draft {
+            self.keep_draft(draft);
+        }
+        self.player.finish(before)
     }
 
     /// Runs the handler, and updates everything that depends on its result.
@@ -73,19 +86,13 @@ impl Lab {
         let old_entry = self.player.queried_entry;
         let old_preferences = (self.player.language, self.theme);
         let focus = focus_after(&msg);
-        let draft = self.draft_at_risk(&msg);
 
-        let own = if let Msg::Player(msg) = &msg { Some(msg) } else { None };
-        let before = self.player.begin(class, own);
-        if !before.is_spent
-            && let Some(msg) = self.filter_for_walkthrough(msg, effects)
-        {
-            self.handle_msg(msg, effects);
-        }
-        if let Some(draft) = draft {
-            self.keep_draft(draft);
-        }
-        let change = self.player.finish(before);
+        let change = if self.log.is_some() {
+            self.handle_beside_log(msg, effects);
+            Change::default()
+        } else {
+            self.handle_on_run(msg, effects)
+        };
 
         let actions = core::mem::take(&mut self.player.journal.actions);
         if !actions.is_empty() {

@@ -19,12 +19,6 @@ impl Lab {
         Some(Effect::Copy(format!("{}#{}", self.address, self.moment_address().fragment())))
     }
 
-    /// Pauses, and opens the questions about this moment.
-    pub(crate) fn open_questions(&mut self) {
-        self.player.pace.pause();
-        self.drawer.tool = Some(Tool::Find);
-    }
-
     /// Opens a tool, or closes it if it was open. A second click while it downloads changes nothing.
     pub(super) fn toggle_tool(&mut self, tool: Tool) {
         // A tool needs the panels, and Undo brings the table back.

@@ -26,7 +26,7 @@ impl Lab {
             Msg::SaveNote => self.save_note(),
             Msg::CloseLog => self.close_log(),
 
-            Msg::ShowPanel(tab) => self.player.show_panel(tab),
+            Msg::ShowPanel(tab) => self.shown_mut().show_panel(tab),
             Msg::OpenTool(tool) => self.toggle_tool(tool),
             Msg::CloseDrawer => effects.extend(self.close_drawer()),
             Msg::WidenDrawer(is_wide) => self.drawer.is_wide = is_wide,
@@ -39,7 +39,7 @@ impl Lab {
             Msg::Navigate(visit) => self.navigate(&visit),
             Msg::Reload(visit) => self.reload(&visit),
             Msg::CopyRefused(text) => self.dialogs.show_refused(text),
-            Msg::NotSaved => self.player.notices.show(Notice::NotSaved),
+            Msg::NotSaved => self.shown_mut().notices.show(Notice::NotSaved),
             Msg::Unsaved(count) => {
                 self.undo_history.unsaved = count;
                 self.undo_history.dismissed_unsaved =
@@ -59,7 +59,7 @@ impl Lab {
             Msg::Table(_) => effects.extend(self.delegate(ToolId::Table, msg)),
             Msg::Walkthrough(_) => effects.extend(self.delegate(ToolId::Walkthrough, msg)),
 
-            // `admit` has replaced these, unless an imported log is open, for which they mean nothing.
+            // `admit` has replaced these.
             Msg::ClickStage(_) | Msg::Advance => {}
         }
     }
@@ -70,19 +70,15 @@ impl Lab {
         reason = "the other messages concern the player alone"
     )]
     fn handle_player_msg(&mut self, msg: PlayerMsg) {
-        let has_notice = self.player.notices.shown.is_some();
         match msg {
             PlayerMsg::StartAgain => return self.start_again(),
             PlayerMsg::ExplainTerm(word) if self.screen() != Screen::Lab => {
                 return toggle_word(&mut self.stage.word, word, &self.player);
             }
-            PlayerMsg::DismissNotice if !has_notice && self.undo_history.has_new_unsaved() => {
-                self.undo_history.dismissed_unsaved = self.undo_history.unsaved;
-                return;
-            }
+            PlayerMsg::DismissNotice if self.dismiss_unsaved() => return,
             PlayerMsg::SwitchBranch(_) | PlayerMsg::ReopenLesson => self.dialogs.close(),
-            // The drawer would cover the panel that these show.
-            PlayerMsg::FocusConsole | PlayerMsg::ShowViolation(_) => self.drawer.tool = None,
+            // The drawer would cover the panel that this shows.
+            PlayerMsg::FocusConsole => self.drawer.tool = None,
             // Without a difference, the panel says so.
             PlayerMsg::ToDifference if self.player.playback.pair().is_some() => {
                 self.show_pair_tool()
@@ -94,8 +90,18 @@ impl Lab {
         self.follow_replaced_run();
     }
 
+    /// Closes the notice about unsaved work. True if that was the one on screen.
+    pub(super) fn dismiss_unsaved(&mut self) -> bool {
+        let is_shown =
+            self.shown_mut().notices.shown.is_none() && self.undo_history.has_new_unsaved();
+        if is_shown {
+            self.undo_history.dismissed_unsaved = self.undo_history.unsaved;
+        }
+        is_shown
+    }
+
     fn open_dialog(&mut self, opening: DialogKind) {
-        self.player.pace.pause();
+        self.shown_mut().pace.pause();
         if opening == DialogKind::Share && !self.save_typed_note() {
             return;
         }

@@ -179,7 +179,7 @@ impl Lab {
     ) -> Option<HistoryStep> {
         let views = self.open_views();
         // An imported log has no address, so its views add no entry.
-        let opened = match self.player.playback.log() {
+        let opened = match self.log {
             Some(_) => None,
             None => views.iter().copied().find(|view| !old_views.contains(view)),
         };

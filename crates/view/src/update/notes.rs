@@ -1,6 +1,8 @@
 //! Pins, previews and notes.
 
 use crate::state::lab::Lab;
+use scenario::Highlight;
+use sim::Time;
 use view_player::Notice;
 use view_player::choice::Tab;
 
@@ -30,15 +32,34 @@ impl Lab {
         self.note.is_none()
     }
 
+    pub(super) fn write_title(&mut self, title: &str) {
+        self.player.playback.write_title(self.player.language, title);
+        self.follow_changed_text();
+    }
+
+    /// Replaces the run's notes, and shows the one of this moment.
+    pub(super) fn write_notes(&mut self, notes: Vec<(Time, String, Vec<Highlight>)>) {
+        let playback = &mut self.player.playback;
+        playback.write_notes(self.player.language, notes);
+        playback.show_note_at(playback.now());
+        self.follow_changed_text();
+        self.player.plan_stage();
+        self.player.show_panel(Tab::Lesson);
+    }
+
+    /// Notes that the scenario's text has changed, although its actions have not.
+    fn follow_changed_text(&mut self) {
+        self.player.revision += 1;
+        self.scenario.verdicts = None;
+    }
+
     pub(crate) fn save_note(&mut self) {
         let Some(text) = &self.note else { return };
         if !self.player.playback.write_note(self.player.language, text) {
             return self.player.notices.show(Notice::NoteTooLong);
         }
         self.note = None;
-        self.player.revision += 1;
-        // The scenario's text has changed, although its actions have not.
-        self.scenario.verdicts = None;
+        self.follow_changed_text();
         self.player.plan_stage();
         let has_notes =
             self.player.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());

@@ -63,7 +63,7 @@ impl Lab {
     }
 
     /// Shows a scenario that continues this moment on a new branch; as a new run if no branch can be added.
-    pub(crate) fn open_branch(&mut self, scenario: Scenario) {
+    fn open_branch(&mut self, scenario: Scenario) {
         if !self.player.playback.branch_to(&scenario) {
             return self.open_run(OpenRequest::scenario(scenario));
         }
@@ -75,8 +75,14 @@ impl Lab {
         self.player.show_notes();
     }
 
-    /// Plays the first step of an answer's run that was just opened, on the stage if it fits.
-    pub(crate) fn play_answer(&mut self) {
+    /// Plays the first step of an answer's run, on the stage if it fits.
+    pub(crate) fn play_answer(&mut self, scenario: Scenario, continues_run: bool) {
+        if continues_run {
+            self.open_branch(scenario);
+        } else {
+            self.open_run(OpenRequest::scenario(scenario));
+        }
+
         self.player.playback.finish_seek();
         self.enter(Screen::Stage);
         self.player.next_note();
@@ -149,7 +155,7 @@ impl Lab {
             scenario,
             compare,
             share,
-            import,
+            log,
             editor,
             table_analysis,
             searches,
@@ -170,8 +176,8 @@ impl Lab {
         *note = None;
         *dialogs = Default::default();
         *settings = Default::default();
-        *scenario = Default::default();
-        *import = Default::default();
+        *scenario = core::mem::take(scenario).for_another_run();
+        *log = None;
         *editor = None;
         *table_analysis = None;
 

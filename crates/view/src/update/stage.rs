@@ -17,12 +17,16 @@ impl Lab {
 
     /// True if the stage can show the open lesson as it is now.
     pub(crate) fn fits_stage(&self) -> bool {
-        self.player.fits_stage() && self.editor.is_none()
+        self.player.fits_stage() && self.editor.is_none() && self.log.is_none()
     }
 
     /// Tells the player which panels the screen has.
     pub(crate) fn update_surroundings(&mut self) {
-        self.player.set_surroundings(surroundings(self.screen(), self.shown_tool().is_some()));
+        let surroundings = surroundings(self.screen(), self.shown_tool().is_some());
+        match &mut self.log {
+            Some(log) => log.player.set_surroundings(surroundings),
+            None => self.player.set_surroundings(surroundings),
+        }
     }
 
     /// The screen for the next lesson: the stage, unless the reader left a lesson of the course for the lab.

@@ -4,8 +4,10 @@ use crate::state::dialogs::DialogKind;
 use crate::state::effect::Effect;
 use crate::state::lab::{Lab, Toolboxes};
 use crate::state::msg::Msg;
+use crate::state::request::Request;
 use crate::state::tool_id::{Download, ToolId};
 use crate::tools::find::question::state::SearchMsg;
+use view_player::Player;
 use view_player::choice::Tool;
 use view_player::stage::Screen;
 
@@ -16,17 +18,33 @@ impl Lab {
             self.toolbox.wait(id, msg);
             return None;
         };
-        tool.handle(self, msg)
+        self.call(|lab, requests| tool.handle(lab, msg, requests))
+    }
+
+    /// Calls a tool, and then handles its requests.
+    fn call(
+        &mut self,
+        tool: impl FnOnce(&mut Self, &mut Vec<Request>) -> Option<Effect>,
+    ) -> Option<Effect> {
+        let mut requests = Vec::new();
+        let effect = tool(self, &mut requests);
+        for request in requests {
+            self.grant(request);
+        }
+        effect
     }
 
     /// Adds tools, and returns the messages that have waited for them. The caller dispatches those.
     #[must_use]
     pub fn install(&mut self, tools: Toolboxes) -> Vec<Msg> {
-        let mut ready: Vec<Msg> =
-            self.player.install(tools.player).into_iter().map(Msg::from).collect();
+        let mut ready = Vec::new();
+        if let Some(log) = &mut self.log {
+            ready.extend(log.player.install(tools.player.clone()).into_iter().map(Msg::from));
+        }
+        ready.extend(self.player.install(tools.player).into_iter().map(Msg::from));
         for tool in self.toolbox.extend(tools.lab) {
             // A tool that has only now arrived has nothing to ask of the browser.
-            tool.after_message(self);
+            self.call(|lab, requests| tool.after_message(lab, requests));
         }
 
         ready.extend(self.toolbox.take_ready());
@@ -44,7 +62,7 @@ impl Lab {
     pub fn has_deferred_work(&self) -> bool {
         let has_own = self.walkthrough.is_none()
             && self.toolbox.handlers().iter().any(|tool| tool.has_work(self));
-        has_own || self.on_screen().has_deferred_work()
+        has_own || self.run_on_screen().is_some_and(Player::has_deferred_work)
     }
 
     /// Runs one slice of the deferred work.
@@ -76,13 +94,19 @@ impl Lab {
             | DialogKind::Branches
             | DialogKind::Menu => ToolId::Dialog,
         }));
-        if self.player.layout.is_expanded {
+        if self.on_screen().layout.is_expanded {
             needed.push(ToolId::Dialog);
         }
 
         match self.toolbox.first_missing(&needed) {
             Some(id) => Some(id.download()),
-            None => self.player.missing_tools(self.screen() == Screen::Lab).map(Download::Player),
+            None => {
+                let group = match &self.log {
+                    Some(log) => log.player.missing_tools(true),
+                    None => self.player.missing_tools(self.screen() == Screen::Lab),
+                };
+                group.map(Download::Player)
+            }
         }
     }
 
@@ -95,21 +119,25 @@ impl Lab {
             self.dialogs.close();
         }
         if self.toolbox.get(ToolId::Dialog).is_none() {
-            self.player.layout.is_expanded = false;
+            self.shown_mut().layout.is_expanded = false;
         }
         self.player.cancel_missing_tools();
+        if let Some(log) = &mut self.log {
+            log.player.cancel_missing_tools();
+        }
     }
 
     /// The tool in the drawer. Beside an imported log, only the import has a meaning.
     pub(crate) fn shown_tool(&self) -> Option<Tool> {
-        self.drawer
-            .tool
-            .filter(|tool| self.player.playback.log().is_none() || *tool == Tool::Import)
+        self.drawer.tool.filter(|tool| self.log.is_none() || *tool == Tool::Import)
     }
 
     pub(crate) fn notify_tools(&mut self) -> Vec<Effect> {
         let tools = self.toolbox.handlers();
-        tools.into_iter().filter_map(|tool| tool.after_message(self)).collect()
+        tools
+            .into_iter()
+            .filter_map(|tool| self.call(|lab, requests| tool.after_message(lab, requests)))
+            .collect()
     }
 
     /// Starts the search that a word of an address names.

@@ -29,7 +29,7 @@ impl Lab {
 
     /// True if Redo would change something.
     pub(crate) fn can_redo(&self) -> bool {
-        self.player.playback.log().is_none() && !self.undo_history.undone.is_empty()
+        !self.undo_history.undone.is_empty()
     }
 
     /// Returns to the state of a change, and gives the step that leads back here.

@@ -3,7 +3,6 @@
 use crate::state::lab::{Lab, Toolboxes};
 use crate::tools::list::ToolSet;
 use playback::Playback;
-use scenario::Scenario;
 use sim::Duration;
 use view_player::choice::Theme;
 use view_player::user_code::UserCode;
@@ -46,15 +45,5 @@ impl Lab {
         let twice = Duration(2 * lab.player.playback.now().0).max(Duration::ms(300));
         lab.player.window.length = lab.player.window.length.min(twice);
         lab
-    }
-
-    /// A typed scenario with the engine of this run, if its program is the one that runs here.
-    pub(crate) fn with_engine(&self, mut scenario: Scenario) -> Scenario {
-        if self.player.code().is_some_and(|it| it.code.trim() == scenario.program.trim()) {
-            scenario.script.settings.user_servers =
-                self.player.timeline().world().settings().user_servers;
-            scenario.program.clear();
-        }
-        scenario
     }
 }

@@ -49,7 +49,7 @@ impl Lab {
             ..SavedView::default()
         };
         // A longer text is no scenario but a file that was opened by mistake, and would fill the storage.
-        let old_drafts = self.undo_history.drafts.iter().filter(|text| text.len() <= MAX_BYTES);
+        let old_drafts = self.scenario.old_drafts.iter().filter(|text| text.len() <= MAX_BYTES);
 
         PendingVisit {
             state: Rc::new(self.lab_state()),
@@ -80,9 +80,6 @@ impl Lab {
             saved: self.saved_table(editor),
             saved_known: editor.known_link(),
         });
-        // A visit has the run behind an imported log, which the log's window would hide.
-        let window =
-            if self.player.playback.log().is_some() { None } else { Some(self.player.window) };
 
         LabState {
             run: self.player.playback.state(),
@@ -97,7 +94,7 @@ impl Lab {
                 screen: if self.screen() == Screen::Lab { Screen::Lab } else { Screen::Stage },
                 tab: Some(self.player.tab()),
                 selection: self.player.selected.selection,
-                window,
+                window: Some(self.player.window),
                 queried_entry: self.player.queried_entry,
                 search: self.search_option(),
             },
@@ -133,8 +130,7 @@ impl Lab {
 
     /// Handles Back and Forward. An entry of the same run only opens and closes views; the moment stays.
     pub(crate) fn navigate(&mut self, visit: &Visit) {
-        if self.player.playback.log().is_none()
-            && visit.view.is_some()
+        if visit.view.is_some()
             && visit.is_restorable()
             && visit.has_same_run(&self.player.playback.visit())
         {
@@ -198,14 +194,14 @@ impl Lab {
     fn restore_drafts(&mut self, visit: &Visit) {
         self.note.clone_from(&visit.note);
         for text in visit.old_drafts.iter().rev() {
-            if !self.undo_history.drafts.contains(text) {
-                self.undo_history.drafts.insert(0, text.clone());
+            if !self.scenario.old_drafts.contains(text) {
+                self.scenario.old_drafts.insert(0, text.clone());
             }
         }
 
         self.scenario.draft = None;
         let Some(text) = &visit.draft else { return };
-        self.undo_history.drafts.retain(|old| old != text);
+        self.scenario.old_drafts.retain(|old| old != text);
         let parsed = scenario::parse(text);
         let script = self.player.timeline().branch().script();
         let is_applied =

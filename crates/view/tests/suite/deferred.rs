@@ -1,4 +1,4 @@
-//! A store that defers its work says only true things meanwhile, and ends up like one that does not.
+//! A lab that defers its work says only true things meanwhile, and ends up like one that does not.
 
 use crate::support::clusters::random_cluster;
 use crate::support::{at_end, headline};

@@ -9,7 +9,7 @@ use view_player::words::Language;
 use view_player::{PlayerMsg, Window};
 
 fn embedded(query: &str, fragment: &str) -> Figure {
-    let embed = EmbedOptions::of(query).unwrap();
+    let embed = EmbedOptions::of(query).expect("an embed");
     Figure::open("https://a.example/raft/?embed", fragment, embed, Language::ENGLISH)
 }
 
@@ -178,7 +178,7 @@ fn another_run_can_be_shown_in_the_same_frame() {
 #[test]
 fn the_note_is_that_of_the_moment_at_the_start_and_while_playing() {
     let run = "raft-scenario 1\nat 400ms\nnote First.\nat 1.5s\nnote Second.\nend 3s";
-    let note = |figure: &Figure| FigurePage::of(&figure).lesson.unwrap().note.clone();
+    let note = |figure: &Figure| FigurePage::of(figure).lesson.unwrap().note.clone();
     assert_eq!(note(&embedded("?embed&panels=lesson&start=1s", run)), "First.");
     assert_eq!(note(&embedded("?embed&panels=lesson&start=1.5s", run)), "Second.");
     let mut playing = embedded("?embed&panels=lesson&autoplay&speed=1", run);

@@ -1,6 +1,6 @@
 //! The three laws of Undo, Back and reload, over seeded random sequences with all tools.
 
-use crate::support::{WithRun, open, server};
+use crate::support::{open, server};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 use scenario::{Pin, Variable};
@@ -8,9 +8,9 @@ use sim::{LinkAction, Script, ServerAction, Time};
 use view::msg::Msg;
 use view::tools::{CompareMsg, ScenarioMsg, SearchMsg, TableMsg};
 use view::{DialogKind, Effect, HistoryStep, Lab, Page, Visit};
-use view_player::PlayerMsg;
 use view_player::choice::Tool;
-use view_player::tools::AlgorithmMsg;
+use view_player::tools::{AlgorithmMsg, ToolSet};
+use view_player::{PlayerMsg, RunView};
 
 /// A browser's tab: the page and its history.
 #[derive(Clone)]
@@ -117,11 +117,12 @@ fn check_reload(tab: &mut Tab) {
     assert_eq!(reloaded.run(), tab.run(), "reload");
     assert_eq!((reloaded.moment(), reloaded.views()), (tab.moment(), tab.views()), "reload");
     let (new, old) = (reloaded.page(), tab.page());
-    assert_eq!(
-        (&new.run().pinned, &new.run().card.inspector),
-        (&old.run().pinned, &old.run().card.inspector),
-        "reload"
-    );
+    // These also hold behind the log editor, whose page has no panels.
+    let shown = |lab: &Lab| {
+        let panels = RunView::of(lab.player(), &ToolSet::all().viewers, None, None);
+        (panels.pinned.clone(), panels.card.inspector.clone())
+    };
+    assert_eq!(shown(&reloaded.lab), shown(&tab.lab), "reload");
     assert_eq!(new.chrome.undo.is_some(), old.chrome.undo.is_some(), "reload");
 }
 

@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, reason = "a helper of a test is as much a test")]
 
 use crate::support::in_lab;
+use crate::support::run_view;
 use crate::support::{WithRun, open_any};
 use raft::NodeId;
 use sim::ServerAction;
@@ -54,11 +55,11 @@ fn the_run_shows_who_was_right_whatever_the_answer() {
                 continue;
             };
             assert!(question.answers.iter().all(|answer| !answer.is_right), "{name}: no hint");
-            let page = Page::of(&lab, false);
-            let now = page.run().timeline.end;
-            assert!(page.run().timeline.markers.iter().all(|marker| marker.time <= now), "{name}");
+            let panels = run_view(&lab);
+            let now = panels.timeline.end;
+            assert!(panels.timeline.markers.iter().all(|marker| marker.time <= now), "{name}");
             assert!(
-                page.run()
+                panels
                     .timeline
                     .bands
                     .iter()

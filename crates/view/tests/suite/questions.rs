@@ -189,6 +189,23 @@ fn the_editor_hands_an_open_question_to_the_searches() {
 }
 
 #[test]
+fn a_search_that_a_visit_names_pauses_a_playing_run_and_starts() {
+    let mut lab = open(
+        "raft-scenario 1\nservers 3\nrules off up-to-date-log\nlog S1 5 6 7\nlog S2 5 8\nlog S3 5 8\n",
+    );
+    for msg in [TableMsg::OpenInitial, TableMsg::Select(server(2), 2), TableMsg::Search] {
+        lab.dispatch(Msg::Table(msg));
+    }
+    let visit = lab.visit();
+    lab.dispatch(Msg::CloseDrawer);
+    lab.dispatch(PlayerMsg::PlayOrPause);
+    assert!(lab.player().is_moving());
+
+    assert!(task(lab.dispatch(Msg::Navigate(Box::new(visit)))).flatten().is_some());
+    assert!(!lab.player().is_moving());
+}
+
+#[test]
 fn every_note_of_every_lesson_gets_answers() {
     for lesson in scenario::lessons::ALL {
         let scenario = lesson.scenario();

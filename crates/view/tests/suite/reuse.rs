@@ -3,10 +3,12 @@
 use crate::support::{WithRun, open, server};
 use sim::{Action, LinkAction, ServerAction, Time};
 use view::msg::Msg;
+use view::tools::ImportMsg;
 use view::tools::{TableMsg, ToolSet};
 use view::{DialogKind, Lab, Page};
 use view_figure::embed::EmbedOptions;
 use view_figure::{Figure, FigureMsg, FigurePage};
+use view_player::choice::Tab;
 use view_player::choice::{MenuTarget, Theme, Tool};
 use view_player::stage::Screen;
 use view_player::tools::{AlgorithmMsg, StoryMsg};
@@ -70,7 +72,7 @@ fn player_msg(dice: &mut Dice, player: &Player) -> PlayerMsg {
             .next()
             .map_or(PlayerMsg::Fit, |request| PlayerMsg::OpenRequest(request.id)),
         28 => PlayerMsg::ClickLink(server(1), server(2)),
-        _ => PlayerMsg::Tick(1.0 + dice.below(60) as f64),
+        _ => PlayerMsg::Tick((1 + dice.below(60)) as f64),
     }
 }
 
@@ -109,6 +111,40 @@ fn a_page_that_follows_another_equals_one_that_is_computed_afresh() {
             assert!(page == Page::of(&lab, true), "seed {seed}, {run}, after {msg:?}");
         }
     }
+}
+
+#[test]
+fn so_does_the_page_of_an_imported_log() {
+    const LOGS: [&str; 2] = [
+        "{'t':1,'node':1,'role':'leader','term':1,'log':[1]}\n\
+         {'t':300,'node':2,'role':'follower','term':1,'log':[1]}\n\
+         {'t':900,'node':3,'role':'leader','term':1}",
+        "{'t':5,'node':1,'role':'candidate','term':1}\n{'t':700,'node':2,'role':'leader','term':2}",
+    ];
+
+    let viewers = ToolSet::all().viewers;
+    let mut dice = Dice(200);
+    let mut lab = open(RUNS[0]);
+    let mut page = Page::of(&lab, true);
+    let mut log_pages = 0;
+    for _ in 0..600 {
+        let msg = match dice.below(30) {
+            0 | 1 => {
+                let log = LOGS[dice.below(2) as usize].to_owned();
+                Msg::Import(ImportMsg::Open("a.log".to_owned(), log))
+            }
+            2 => Msg::CloseLog,
+            3 => Msg::ShowPanel(Tab::Logs),
+            4 => PlayerMsg::ShowViolation(0).into(),
+            _ => lab_msg(&mut dice, &lab),
+        };
+        lab.dispatch(msg.clone());
+
+        page = Page::next(&lab, &viewers, true, Some(&page));
+        assert!(page == Page::of(&lab, true), "after {msg:?}");
+        log_pages += usize::from(page.chrome.is_log);
+    }
+    assert!((100..550).contains(&log_pages), "{log_pages}");
 }
 
 #[test]

@@ -20,7 +20,7 @@ fn played(lines: &str, ms: u64) -> Lab {
 
 /// The sentences, the oldest first.
 fn sentences(lab: &Lab) -> Vec<String> {
-    StoryView::of(lab.player())
+    StoryView::of(lab.on_screen())
         .expect("the story")
         .rows
         .into_iter()
@@ -151,7 +151,7 @@ fn every_row_and_reason_of_every_lesson_is_worded_in_every_language() {
 fn manual_mode_shows_the_records_until_the_story_is_chosen() {
     let mut lab = open("servers=3&manual=on");
     act(&mut lab, ServerAction::ElectionTimeout(server(2)));
-    assert_eq!(StoryView::of(lab.player()), None);
+    assert_eq!(StoryView::of(lab.on_screen()), None);
     lab.dispatch(PlayerMsg::Story(StoryMsg::ShowRecords(false)));
     assert_eq!(sentences(&lab), ["S2 started an election for term 1."]);
 }

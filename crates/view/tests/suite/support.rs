@@ -130,7 +130,7 @@ pub(crate) fn sharing(lab: &Lab) -> ShareView {
     ShareView::clone(view)
 }
 
-/// A store that has reached its moment.
+/// A lab that has reached its moment.
 pub(crate) fn at_rest(mut lab: Lab) -> Lab {
     while lab.player().is_seeking() {
         lab.dispatch(PlayerMsg::Tick(0.0));

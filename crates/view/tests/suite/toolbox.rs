@@ -1,4 +1,4 @@
-//! A store that gets its tools later, as in the page, ends up like one that has them all.
+//! A lab that gets its tools later, as in the page, ends up like one that has them all.
 
 use view::msg::Msg;
 use view::tools::{ImportMsg, ScenarioMsg, SearchMsg, TableMsg, ToolSet, Viewers};

@@ -69,7 +69,7 @@ fn a_link_with_any_fault_plays_to_its_moment_and_stays_as_it_was() {
 
         let notes = watch(&mut lab);
         assert!(notes.last().unwrap().contains("The outcome: "), "{notes:#?}");
-        assert_eq!(digest(lab.on_screen()), digest(lab.player()), "{lines}");
+        assert_eq!(digest(lab.run_on_screen().unwrap()), digest(lab.player()), "{lines}");
         assert_eq!(page(&mut lab).stage.is_some(), !lines.contains("servers 12"), "{lines}");
 
         lab.dispatch(PlayerMsg::Act(LinkAction::Heal().into()));
@@ -86,7 +86,7 @@ fn it_ends_between_two_actions_of_one_time_if_the_link_does() {
 
     let last = watch(&mut lab).pop().unwrap();
     assert!(last.contains("S1 crashed") && !last.contains("S2 crashed"), "{last}");
-    assert_eq!(digest(lab.on_screen()), digest(sender.player()));
+    assert_eq!(digest(lab.run_on_screen().unwrap()), digest(sender.player()));
 }
 
 #[test]

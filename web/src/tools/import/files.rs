@@ -20,7 +20,7 @@ use web_sys::File;
 #[derive(Default)]
 struct Files {
     sources: Vec<Source>,
-    /// The notes that the store has not been sent yet.
+    /// The notes that the lab has not been sent yet.
     skipped: Vec<SkippedFile>,
 }
 

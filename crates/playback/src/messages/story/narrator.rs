@@ -4,6 +4,7 @@ use crate::messages::health::with_and;
 use crate::messages::lines::server_name;
 use crate::messages::{command, entry};
 use crate::playback::Playback;
+use crate::source::{Source, SourceKind};
 use crate::state::log::OpenLog;
 use raft::{Configuration, NodeId, NodeSet, Payload};
 use scenario::{Language, described, text};
@@ -27,8 +28,11 @@ pub struct Narrator<'a> {
 impl<'a> Narrator<'a> {
     /// The story of the run or the imported log that is shown.
     #[must_use]
-    pub fn of(playback: &'a Playback, language: Language) -> Self {
-        let Some(log) = playback.log() else { return Self::of_run(playback.timeline(), language) };
+    pub fn of(source: &'a dyn Source, language: Language) -> Self {
+        let log = match source.kind() {
+            SourceKind::Run(playback) => return Self::of_run(playback.timeline(), language),
+            SourceKind::Log(log) => log,
+        };
         let story = log.trace.history().story(log.record);
         Self {
             story,

@@ -49,8 +49,8 @@ pub(crate) fn check() -> Outcome {
     layers::check()
 }
 
-/// True for the only imports that may point upwards. The store in `state` holds the state, the messages and the
-/// tasks of the tools that use it, so a tool's `state.rs` is as low as the store.
+/// True for the only imports that may point upwards. The player or the lab in `state` holds the state, the messages and the
+/// tasks of the tools that use it, so a tool's `state.rs` is as low as its owner.
 fn is_to_tool_state(from: &Module, to: &Module) -> bool {
     let is_of_store = from.first().is_some_and(|folder| folder == "state");
     let is_to_tool = to.first().is_some_and(|folder| folder == "tools");

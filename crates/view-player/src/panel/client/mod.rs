@@ -34,10 +34,6 @@ pub struct ClientPanel {
 
 impl ClientPanel {
     pub(crate) fn of(player: &Player, headline: Option<&Headline>) -> Self {
-        if player.playback.log().is_some() {
-            return Self::default();
-        }
-
         let console = &player.console;
         let offers_reads = is_get(&console.input) && player.code().is_none();
         let requests = requests::latest(player);

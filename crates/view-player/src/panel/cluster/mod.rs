@@ -8,11 +8,11 @@ pub(crate) mod sites;
 use super::lesson::question::QuestionView;
 use super::names::ServerNames;
 use crate::geometry::{Ring, Size};
-use crate::state::player::Player;
+use crate::state::player::{AnyPlayer, Player};
 use crate::state::selection::Selection;
 use faults::{FaultMark, LinkView, isolated, network_faults};
 use group_picker::GroupPicker;
-use playback::{ObservedCluster, ServerState, UnknownValues, clusters, deciding_configuration};
+use playback::{ServerState, UnknownValues, clusters, deciding_configuration};
 use raft::{NodeId, NodeSet};
 use scenario::Language;
 use servers::{Joint, ServerView};
@@ -62,20 +62,23 @@ pub struct ClusterPanel {
 }
 
 impl ClusterPanel {
-    pub(crate) fn of(player: &Player, shown: &ObservedCluster<'_>) -> Self {
+    /// The ring with the values that a run and an imported log both have.
+    pub(crate) fn observed(player: &AnyPlayer) -> Self {
+        let shown = player.playback.observed();
         let votes_needed = shown.majority.0 as u32;
-        let observed =
-            shown.servers.iter().map(|server| servers::seen(player, server, votes_needed));
-        let mut panel = Self {
+        let servers = shown.servers.iter().map(|it| servers::seen(player, it, votes_needed));
+        Self {
+            servers: servers.collect(),
             names: ServerNames::of(player),
-            unknown_values: UnknownValues::of(&player.playback),
+            unknown_values: player.playback.unknown_values(),
             ..Self::default()
-        };
+        }
+    }
 
-        // An imported log has no world, and says nothing about the rest.
-        let Some(world) = shown.world else {
-            return Self { servers: observed.collect(), ..panel };
-        };
+    pub(crate) fn of(player: &Player) -> Self {
+        let world = player.timeline().world();
+        let mut panel = Self::observed(player);
+        let observed = core::mem::take(&mut panel.servers);
 
         let question = QuestionView::current(player);
         for (server, seen) in world.servers().iter().zip(observed) {

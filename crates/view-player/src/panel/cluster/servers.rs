@@ -2,6 +2,7 @@
 
 use super::faults;
 use super::faults::FaultMark;
+use crate::state::player::AnyPlayer;
 use crate::state::player::Player;
 use crate::state::selection::Selection;
 use crate::text::words::Language;
@@ -130,7 +131,7 @@ pub(crate) fn joint(world: &World) -> Option<Joint> {
 }
 
 /// A server, as far as every kind of run knows it.
-pub(crate) fn seen(player: &Player, server: &ObservedServer, votes_needed: u32) -> ServerView {
+pub(crate) fn seen(player: &AnyPlayer, server: &ObservedServer, votes_needed: u32) -> ServerView {
     ServerView {
         id: server.id,
         role: server.role,

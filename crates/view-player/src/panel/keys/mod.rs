@@ -50,10 +50,10 @@ impl Keystroke<'_> {
     /// The meaning in an open form, or else the usual one.
     #[must_use]
     pub fn usual_msg(self) -> Option<PlayerMsg> {
-        let Self { key, player, menu, .. } = self;
+        let Self { key, run, menu, .. } = self;
 
         let of_menu = menu.and_then(|menu| menu.key_msg(key));
-        let of_composer = GroupPicker::of(player).and_then(|picker| picker.key_msg(key));
+        let of_composer = run.and_then(GroupPicker::of).and_then(|picker| picker.key_msg(key));
         if let Some(msg) = of_menu.or(of_composer) {
             return Some(msg);
         }

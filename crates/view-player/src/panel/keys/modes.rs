@@ -6,17 +6,19 @@ use crate::panel::menu::MenuView;
 use crate::panel::pending::{PendingPanel, filtered, oldest_first};
 use crate::state::choice::MenuTarget;
 use crate::state::msg::PlayerMsg;
-use crate::state::player::Player;
+use crate::state::player::{AnyPlayer, Player};
 use crate::state::selection::Selection;
 use sim::{Action, MessageAction};
 
 /// A key that was pressed on a page.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Keystroke<'a> {
     /// The key, as [`name`](crate::keys::name) calls it.
     pub key: &'a str,
-    /// The page.
-    pub player: &'a Player,
+    /// The player that is shown.
+    pub player: &'a AnyPlayer,
+    /// The same player, unless it has an imported log.
+    pub run: Option<&'a Player>,
     /// The menu that the page shows. It comes from the card's download, so the player cannot compute it.
     pub menu: Option<&'a MenuView>,
     /// True if only the stage is shown, which has no messages and links to select.
@@ -28,7 +30,7 @@ fn perform(action: impl Into<Action>) -> PlayerMsg {
 }
 
 pub(crate) fn toggle_manual_mode(Keystroke { player, .. }: Keystroke<'_>) -> Option<PlayerMsg> {
-    Action::set_manual(!player.playback.is_manual()).map(perform)
+    Action::set_manual(!player.is_manual()).map(perform)
 }
 
 /// Selects the next message in flight, and after the last one the first.
@@ -36,7 +38,7 @@ pub(crate) fn next_message(
     Keystroke { player, is_on_stage, .. }: Keystroke<'_>,
 ) -> Option<PlayerMsg> {
     let selected = player.selected.message();
-    let messages = oldest_first(player.timeline().world());
+    let messages = oldest_first(player.world()?);
     let next =
         messages.iter().skip_while(|it| Some(it.id) != selected).nth(1).or(messages.first())?;
     if Some(next.id) == selected || is_on_stage {
@@ -47,11 +49,11 @@ pub(crate) fn next_message(
 
 /// Selects the next link, or the first one of the selected server.
 pub(crate) fn next_link(Keystroke { player, is_on_stage, .. }: Keystroke<'_>) -> Option<PlayerMsg> {
-    if is_on_stage || player.playback.log().is_some() {
+    if is_on_stage {
         return None;
     }
 
-    let servers = player.timeline().world().all_servers();
+    let servers = player.world()?.all_servers();
     let mut links = Vec::new();
     for one in servers.iter() {
         links.extend(servers.iter().filter(|other| *other > one).map(|other| (one, other)));
@@ -68,8 +70,9 @@ pub(crate) fn next_link(Keystroke { player, is_on_stage, .. }: Keystroke<'_>) ->
 
 /// Selects, delivers or duplicates a pending message.
 pub(crate) fn pending_messages(
-    Keystroke { key, player, is_on_stage, .. }: Keystroke<'_>,
+    Keystroke { key, run, is_on_stage, .. }: Keystroke<'_>,
 ) -> Option<PlayerMsg> {
+    let player = run?;
     let selected = player.selected.message();
     if key == "D" {
         return Some(perform(MessageAction::Duplicate(selected?)));

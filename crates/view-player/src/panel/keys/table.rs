@@ -5,7 +5,7 @@ use super::modes::Keystroke;
 use crate::panel::lesson::question::QuestionView;
 use crate::state::choice::{ComposeKind, JumpTarget, MenuTarget};
 use crate::state::msg::{LabRequest, PlayerMsg};
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use Meaning::{Elsewhere, InMode, Usual};
 use raft::{NodeId, Timer};
 use scenario::{Line, line};
@@ -320,14 +320,15 @@ const SEEK_FRACTION: f64 = 0.2;
 /// The position of the highest speed.
 pub const FASTEST: u8 = 40;
 
-fn selected_server(player: &Player) -> Option<&Server> {
-    player.timeline().world().server(player.selected.server()?)
+fn selected_server(player: &AnyPlayer) -> Option<&Server> {
+    player.world()?.server(player.selected.server()?)
 }
 
 /// The meaning of a number: an answer to the open question, or else a server.
-pub(super) fn number(Keystroke { key, player, .. }: Keystroke<'_>) -> Option<PlayerMsg> {
+pub(super) fn number(Keystroke { key, player, run, .. }: Keystroke<'_>) -> Option<PlayerMsg> {
     let number = key.parse().ok()?;
-    if let Some(question) = QuestionView::current(player).filter(|question| question.is_open) {
+    if let Some(question) = run.and_then(QuestionView::current).filter(|question| question.is_open)
+    {
         return question.key_msg(number).map(PlayerMsg::Answer);
     }
 
@@ -348,7 +349,7 @@ fn escape(Keystroke { player, menu, .. }: Keystroke<'_>) -> Option<PlayerMsg> {
         Some(PlayerMsg::CancelComposing)
     } else if menu.is_some() {
         Some(PlayerMsg::OpenMenu(MenuTarget::Nothing))
-    } else if selected_server(player).is_some() || player.selected.message().is_some() {
+    } else if player.selected.server().is_some() || player.selected.message().is_some() {
         Some(PlayerMsg::Deselect)
     } else if player.notices.shown.is_some() {
         Some(PlayerMsg::DismissNotice)
@@ -358,7 +359,7 @@ fn escape(Keystroke { player, menu, .. }: Keystroke<'_>) -> Option<PlayerMsg> {
 }
 
 /// Starts a selection of several servers, or cancels the current one.
-pub(super) fn composed(player: &Player, composed: ComposeKind) -> PlayerMsg {
+pub(super) fn composed(player: &AnyPlayer, composed: ComposeKind) -> PlayerMsg {
     if player.group_draft.is_some() {
         PlayerMsg::CancelComposing
     } else {

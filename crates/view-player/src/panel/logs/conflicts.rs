@@ -1,6 +1,6 @@
 //! The indexes from which the servers' logs differ.
 
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use playback::{ObservedCluster, ObservedServer};
 use raft::{Index, NodeId, Term};
 use sim::RoleKind;
@@ -10,7 +10,7 @@ const SCANNED: u64 = 32;
 
 /// The newest leader, or else the server whose log is the most up to date.
 pub(crate) fn reference<'a>(
-    player: &Player,
+    player: &AnyPlayer,
     shown: &'a ObservedCluster<'_>,
 ) -> Option<&'a ObservedServer> {
     let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
@@ -29,7 +29,7 @@ pub(crate) fn can_overwrite(leader_term: Term, last_term: Term) -> bool {
 
 /// The first index at which two servers have entries of different terms.
 pub(crate) fn first_conflict(
-    player: &Player,
+    player: &AnyPlayer,
     one: &ObservedServer,
     other: &ObservedServer,
 ) -> Option<u64> {
@@ -55,9 +55,9 @@ pub(crate) fn first_conflict(
 }
 
 /// The term of a server's entry, if it has the entry and an imported log states it.
-pub(crate) fn term_at(player: &Player, server: NodeId, index: u64) -> Option<Term> {
+pub(crate) fn term_at(player: &AnyPlayer, server: NodeId, index: u64) -> Option<Term> {
     let Some(log) = player.playback.log() else {
-        return player.timeline().world().server(server)?.node().log().term_at(Index(index));
+        return player.world()?.server(server)?.node().log().term_at(Index(index));
     };
     let state = log.trace.state(server, log.record)?.state;
     let term = log.trace.entry(state.log, Index(index))?.term;

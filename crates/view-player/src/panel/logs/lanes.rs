@@ -3,8 +3,7 @@
 use super::overwritten::DeletedEntry;
 use super::rows::{LogRow, is_initial, progress};
 use super::table::LogTable;
-use crate::state::player::Player;
-use playback::UnknownValues;
+use crate::state::player::AnyPlayer;
 use playback::messages::entry;
 use raft::{Index, NodeId, Progress};
 use scenario::{Pin, Variable};
@@ -26,7 +25,7 @@ pub enum ScreenSpeed {
 
 impl ScreenSpeed {
     /// The speed of the page.
-    pub fn of(player: &Player) -> Self {
+    pub fn of(player: &AnyPlayer) -> Self {
         if player.pace.is_playing() {
             Self::at_rate(player, player.pace.rate())
         } else {
@@ -36,10 +35,11 @@ impl ScreenSpeed {
 
     /// The speed of a run that plays at this multiple of real time.
     #[must_use]
-    pub fn at_rate(player: &Player, rate: f64) -> Self {
-        let round_trip = player.timeline().world().settings().longest_round_trip();
+    pub fn at_rate(player: &AnyPlayer, rate: f64) -> Self {
+        let Some(world) = player.world() else { return Self::Slow };
+        let round_trip = world.settings().longest_round_trip();
         let on_screen_ms = round_trip.0 as f64 / 1_000.0 / rate;
-        if on_screen_ms < MIN_ROUND_TRIP_MS && !player.playback.is_manual() {
+        if on_screen_ms < MIN_ROUND_TRIP_MS && !player.is_manual() {
             Self::Fast
         } else {
             Self::Slow
@@ -63,7 +63,7 @@ pub(crate) struct LogLane {
 
 impl LogLane {
     /// A lane for each row of the table.
-    pub(crate) fn all(player: &Player, table: &LogTable, speed: ScreenSpeed) -> Vec<Self> {
+    pub(crate) fn all(player: &AnyPlayer, table: &LogTable, speed: ScreenSpeed) -> Vec<Self> {
         let marks = marks(player, table.leader, speed);
         let lanes = table.rows.iter().map(|row| {
             let own = marks.iter().filter(|(server, _)| *server == row.id);
@@ -72,7 +72,7 @@ impl LogLane {
         lanes.collect()
     }
 
-    fn new(player: &Player, table: &LogTable, row: &LogRow, mut marks: Vec<LaneMark>) -> Self {
+    fn new(player: &AnyPlayer, table: &LogTable, row: &LogRow, mut marks: Vec<LaneMark>) -> Self {
         if let Some(peer) = pinned_progress(player, Variable::NextIndex, row.id)
             && !marks.iter().any(|mark| matches!(mark, LaneMark::NextIndex { .. }))
         {
@@ -80,8 +80,7 @@ impl LogLane {
         }
 
         let mut committed = None;
-        if table.leader == Some(row.id)
-            && !UnknownValues::of(&player.playback).commit.contains(row.id)
+        if table.leader == Some(row.id) && !player.playback.unknown_values().commit.contains(row.id)
         {
             committed = row.volatile.as_ref().map(|state| state.commit);
         }
@@ -104,13 +103,18 @@ impl LogLane {
 }
 
 /// The marks that the run's data bears out. An imported log has no contents of messages.
-fn marks(player: &Player, leader: Option<NodeId>, speed: ScreenSpeed) -> Vec<(NodeId, LaneMark)> {
-    if speed == ScreenSpeed::Fast || player.playback.log().is_some() {
+fn marks(
+    player: &AnyPlayer,
+    leader: Option<NodeId>,
+    speed: ScreenSpeed,
+) -> Vec<(NodeId, LaneMark)> {
+    let Some(world) = player.world() else { return Vec::new() };
+    if speed == ScreenSpeed::Fast {
         return Vec::new();
     }
 
     let lanes = Lanes {
-        world: player.timeline().world(),
+        world,
         history: player.playback.history(),
         leader,
         selected: player.selected.message(),
@@ -126,18 +130,17 @@ fn marks(player: &Player, leader: Option<NodeId>, speed: ScreenSpeed) -> Vec<(No
 }
 
 /// The newest leader's record of a follower, if this variable is pinned. The pin's column has the same leader.
-fn pinned_progress(player: &Player, variable: Variable, follower: NodeId) -> Option<&Progress> {
-    if player.playback.log().is_some() || !player.playback.pins().contains(&Pin::Variable(variable))
-    {
+fn pinned_progress(player: &AnyPlayer, variable: Variable, follower: NodeId) -> Option<&Progress> {
+    if !player.playback.run()?.pins().contains(&Pin::Variable(variable)) {
         return None;
     }
-    let world = player.timeline().world();
+    let world = player.world()?;
     progress(world.server(world.leader()?)?.node(), world.server(follower)?.node())
 }
 
-fn command(player: &Player, sender: NodeId, mark: &LaneMark) -> Option<String> {
+fn command(player: &AnyPlayer, sender: NodeId, mark: &LaneMark) -> Option<String> {
     let LaneMark::Arriving(Arriving { first, entry: Some(entry), .. }) = mark else { return None };
-    let world = player.timeline().world();
+    let world = player.world()?;
     if is_initial(world, *first, entry) {
         return None;
     }

@@ -8,7 +8,7 @@ pub(crate) mod table;
 
 use super::badges::PropertyBadges;
 use super::names::ServerNames;
-use crate::state::player::Player;
+use crate::state::player::{AnyPlayer, Player};
 use crate::state::writes::NextWrite;
 use playback::messages::Narrator;
 use playback::{ObservedCluster, UnknownValues};
@@ -55,9 +55,8 @@ impl LogControls {
     /// The controls of a table that the user can work with.
     #[must_use]
     pub fn of(player: &Player) -> Self {
-        let is_built_in = player.playback.log().is_none() && player.code().is_none();
         Self {
-            can_select: is_built_in,
+            can_select: player.code().is_none(),
             selected_entry: player.queried_entry,
             next_write: player.next_write(),
         }
@@ -66,15 +65,15 @@ impl LogControls {
 
 impl LogsPanel {
     pub(crate) fn of(
-        player: &Player,
+        player: &AnyPlayer,
         shown: &ObservedCluster<'_>,
         table: LogTable,
         pointed_cells: Vec<(NodeId, RangeInclusive<Index>)>,
         controls: LogControls,
     ) -> Self {
         let language = player.language;
-        let world = player.timeline().world();
-        let exception = world.program_faults().first().map(|fault| {
+        let fault = shown.world.and_then(|world| world.program_faults().first());
+        let exception = fault.map(|fault| {
             text!(
                 language,
                 "user-server-stopped",
@@ -87,12 +86,12 @@ impl LogsPanel {
         Self {
             table,
             names: ServerNames::of(player),
-            unknown_values: UnknownValues::of(&player.playback),
+            unknown_values: player.playback.unknown_values(),
             badges: PropertyBadges::of(shown, player.imported_trace(), &narrator),
             exception,
             selected: player.selected.server(),
             highlighted_cells: pointed_cells,
-            has_initial_logs: !world.settings().start.is_empty(),
+            has_initial_logs: shown.world.is_some_and(|world| !world.settings().start.is_empty()),
             controls,
         }
     }

@@ -3,7 +3,7 @@
 use super::conflicts::term_at;
 use crate::geometry::logs::LogColumn;
 use crate::panel::client::requests::{RequestState, RequestView};
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use playback::ObservedServer;
 use playback::messages::Narrator;
 use raft::{Index, NodeId, RequestId};
@@ -33,7 +33,7 @@ pub(crate) struct DeletedEntry {
 
 impl Deletion {
     /// A server's latest deletion, until it receives an entry that was written after it.
-    pub(crate) fn of(player: &Player, server: &ObservedServer) -> Option<Self> {
+    pub(crate) fn of(player: &AnyPlayer, server: &ObservedServer) -> Option<Self> {
         let story = Narrator::of(&player.playback, player.language).story;
         let (first_event, first, last) = story.last_deletion(server.id)?;
         let record = story.event(first_event)?.record;
@@ -52,7 +52,7 @@ impl Deletion {
     }
 
     /// The first deleted entry of each column, and the first beyond the table.
-    pub(crate) fn entries(self, player: &Player, columns: &[LogColumn]) -> Vec<DeletedEntry> {
+    pub(crate) fn entries(self, player: &AnyPlayer, columns: &[LogColumn]) -> Vec<DeletedEntry> {
         let story = Narrator::of(&player.playback, player.language).story;
         let end = columns.last().map_or(0, |column| column.last);
         let beyond = LogColumn { first: end.saturating_add(1), last: u64::MAX };
@@ -83,7 +83,7 @@ impl Deletion {
 
 /// The listed requests whose entries were overwritten, each with the position of that event.
 pub(crate) fn overwritten_requests(
-    player: &Player,
+    player: &AnyPlayer,
     requests: &[RequestView],
 ) -> Vec<(RequestId, usize)> {
     let story = Narrator::of(&player.playback, player.language).story;

@@ -2,7 +2,7 @@
 
 use super::conflicts::can_overwrite;
 use crate::geometry::logs::LogColumn;
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use crate::text::words::Language;
 use playback::messages::{ViolationMark, command, entry};
 use playback::{ObservedCluster, ObservedServer, OpenLog, messages};
@@ -73,7 +73,7 @@ const MAX_LINES: u64 = 5;
 const MAX_STORED: usize = 6;
 
 /// A few consecutive indexes, from which a `Table` takes its widths before it has columns.
-pub(crate) fn sample(player: &Player, shown: &ObservedCluster<'_>) -> Vec<LogRow> {
+pub(crate) fn sample(player: &AnyPlayer, shown: &ObservedCluster<'_>) -> Vec<LogRow> {
     let count = 7;
     let last = shown.servers.iter().map(|server| server.last.0).max().unwrap_or_default();
     let newest = last.saturating_sub(count as u64 - 2).max(1);
@@ -90,7 +90,7 @@ pub(crate) fn sample(player: &Player, shown: &ObservedCluster<'_>) -> Vec<LogRow
 
 /// The logs with one cell for each column. That of a stack is the server's last entry in it.
 pub(crate) fn in_columns(
-    player: &Player,
+    player: &AnyPlayer,
     shown: &ObservedCluster<'_>,
     columns: &[LogColumn],
 ) -> Vec<LogRow> {

@@ -6,7 +6,7 @@ use super::rows::{self, LogRow};
 use crate::geometry::code_width;
 use crate::geometry::logs::{Landmarks, LogColumn, MIN_SLOTS, zoomed};
 use crate::panel::pins::variable_name;
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use playback::messages::is_named_by_number;
 use playback::{ObservedCluster, ObservedServer, messages};
 use raft::{Body, Index, NodeId, Term};
@@ -108,25 +108,25 @@ pub(crate) struct Stack {
 
 impl LogTable {
     /// The table on the page. Its columns stay in place while the run plays or steps.
-    pub fn of(player: &Player) -> Self {
+    pub fn of(player: &AnyPlayer) -> Self {
         let shown = player.playback.observed();
         Self::new(player, &shown, TableWidths::on_page(player, &shown), kept_columns(player))
     }
 
     /// The columns of the table on the page, with their branch; none while the user has opened a stack.
-    pub(crate) fn columns_to_keep(player: &Player) -> Option<(BranchId, Vec<LogColumn>)> {
+    pub(crate) fn columns_to_keep(player: &AnyPlayer) -> Option<(BranchId, Vec<LogColumn>)> {
         let shown = player.playback.observed();
         let slots = TableWidths::on_page(player, &shown).slots;
         let TableOverview { landmarks, .. } = TableOverview::of(player, &shown);
         if opened_stack(player, &landmarks, slots).is_some() {
             return None;
         }
-        Some((player.timeline().current(), landmarks.columns(kept_columns(player), slots)))
+        Some((player.playback.branch(), landmarks.columns(kept_columns(player), slots)))
     }
 
     /// The table in a picture of this width.
     #[must_use]
-    pub fn of_picture(player: &Player, width: f64) -> Self {
+    pub fn of_picture(player: &AnyPlayer, width: f64) -> Self {
         let shown = player.playback.observed();
         let widths = TableWidths::new(player, &shown, width);
         Self::new(player, &shown, widths, &[])
@@ -134,12 +134,12 @@ impl LogTable {
 
     /// The table at another moment of an animation, with the same widths.
     #[must_use]
-    pub fn filled(&self, player: &Player) -> Self {
+    pub fn filled(&self, player: &AnyPlayer) -> Self {
         Self::new(player, &player.playback.observed(), self.widths.clone(), &[])
     }
 
     fn new(
-        player: &Player,
+        player: &AnyPlayer,
         shown: &ObservedCluster<'_>,
         widths: TableWidths,
         previous: &[LogColumn],
@@ -207,14 +207,14 @@ impl LogTable {
 }
 
 /// The columns that the shown run had before the last message. Each run of a comparison has its own.
-fn kept_columns(player: &Player) -> &[LogColumn] {
-    let branch = player.timeline().current();
+fn kept_columns(player: &AnyPlayer) -> &[LogColumn] {
+    let branch = player.playback.branch();
     let kept = player.log_columns.iter().find(|(other, _)| *other == branch);
     kept.map_or(&[], |(_, columns)| columns)
 }
 
 /// The stack that the user has opened, while the logs are so long that they have stacks.
-fn opened_stack(player: &Player, landmarks: &Landmarks, slots: usize) -> Option<LogColumn> {
+fn opened_stack(player: &AnyPlayer, landmarks: &Landmarks, slots: usize) -> Option<LogColumn> {
     if landmarks.last > slots as u64 { player.layout.opened_stack } else { None }
 }
 
@@ -228,7 +228,7 @@ struct TableOverview {
 }
 
 impl TableOverview {
-    fn of(player: &Player, shown: &ObservedCluster<'_>) -> Self {
+    fn of(player: &AnyPlayer, shown: &ObservedCluster<'_>) -> Self {
         let leaders = shown.servers.iter().filter(|server| server.role == RoleKind::Leader);
         let leader = leaders.max_by_key(|it| (player.selected.server() == Some(it.id), it.term));
         let deletions: Vec<_> =
@@ -242,7 +242,7 @@ impl TableOverview {
 }
 
 /// The notable indexes, and the servers whose logs the leader would truncate, each with its first conflict.
-fn landmarks(player: &Player, shown: &ObservedCluster<'_>) -> (Landmarks, Vec<(NodeId, u64)>) {
+fn landmarks(player: &AnyPlayer, shown: &ObservedCluster<'_>) -> (Landmarks, Vec<(NodeId, u64)>) {
     let mut landmarks = Landmarks::default();
     let mut diverged = Vec::new();
     let Some(reference) = reference(player, shown) else { return (landmarks, diverged) };
@@ -286,7 +286,7 @@ fn counted_index(shown: &ObservedCluster<'_>, leader: &ObservedServer) -> Index 
 }
 
 /// The `prevLogIndex` of the selected message.
-fn checked_index(player: &Player, shown: &ObservedCluster<'_>) -> Option<Index> {
+fn checked_index(player: &AnyPlayer, shown: &ObservedCluster<'_>) -> Option<Index> {
     let id = player.selected.message()?;
     let flight = shown.world?.message(id)?;
     let Body::AppendEntriesRequest { previous, .. } = flight.message.body else { return None };
@@ -301,12 +301,12 @@ impl TableWidths {
         self.slot * self.slots as f64 + side - GAP
     }
 
-    fn on_page(player: &Player, shown: &ObservedCluster<'_>) -> Self {
+    fn on_page(player: &AnyPlayer, shown: &ObservedCluster<'_>) -> Self {
         Self::new(player, shown, f64::from(player.layout.log_width.unwrap_or(DEFAULT_WIDTH)))
     }
 
     /// The widths for the run's longest command. In an imported log, that is the longest among the recent ones.
-    fn new(player: &Player, shown: &ObservedCluster<'_>, width: f64) -> Self {
+    fn new(player: &AnyPlayer, shown: &ObservedCluster<'_>, width: f64) -> Self {
         // The names of an imported log take the place of its store.
         let names = player.imported_trace().map_or(&[][..], |trace| trace.servers());
         let has_names = names.iter().any(|(id, name)| !is_named_by_number(*id, name));
@@ -331,7 +331,8 @@ impl TableWidths {
         let space = (width - name - taken).max(TERM_CELL * MIN_SLOTS as f64);
 
         let mut command = code_width(&player.writes.longest_command, COMMAND_SIZE);
-        let mut has_given_logs = !player.timeline().world().settings().start.is_empty();
+        let mut has_given_logs =
+            shown.world.is_some_and(|world| !world.settings().start.is_empty());
         if shown.world.is_none() {
             let recent = rows::sample(player, shown);
             let cells = recent.iter().flat_map(|row| &row.cells).flatten();
@@ -363,11 +364,12 @@ impl TableWidths {
     }
 }
 
-fn pinned_columns(player: &Player) -> Vec<(SideColumn, f64)> {
+fn pinned_columns(player: &AnyPlayer) -> Vec<(SideColumn, f64)> {
     let mut columns = Vec::new();
-    for pin in player.playback.pins() {
+    let Some(run) = player.playback.run() else { return columns };
+    for pin in run.pins() {
         let Pin::Variable(variable) = pin else { continue };
-        let name = variable_name(player.timeline().world(), variable, player.language);
+        let name = variable_name(run.timeline().world(), variable, player.language);
         let min = if variable == Variable::Store { PINNED_STORE } else { MIN_PINNED };
         columns.push((
             SideColumn::Pinned(columns.len(), variable),

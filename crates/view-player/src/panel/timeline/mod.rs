@@ -8,13 +8,14 @@ pub(crate) mod tracks;
 use super::clock::ticks;
 use super::names::ServerNames;
 use crate::state::pace::Pace;
+use crate::state::player::AnyPlayer;
 use crate::state::player::Player;
 use branches::BranchView;
 use leadership::Leadership;
 use overview::Overview;
 use playback::failover::Period;
 use playback::messages::failover::bracket_label;
-use playback::{ObservedCluster, is_harmful};
+use playback::{OpenLog, is_harmful};
 use sim::{Annotation, Duration, History, Mark, Stamped, Time};
 use tracks::{
     Band, ComparedView, FlightView, HistoryAt, MarkerKind, MarkerView, band, flights, markers,
@@ -89,73 +90,88 @@ pub struct LeaderBand {
 }
 
 impl TimelinePanel {
-    pub(crate) fn of(player: &Player, shown: &ObservedCluster<'_>) -> Self {
+    pub(crate) fn of(player: &Player) -> Self {
         let window = player.window;
-        let history = shown.history;
+        let history = player.playback.history();
         let until = player.visible_until();
-        let end = match player.playback.log() {
-            Some(log) => log.trace.end(),
-            None => player.timeline().branch().end().min(until),
-        };
+        let end = player.timeline().branch().end().min(until);
         let seen = end.min(window.to());
-        let past = HistoryAt { history, record: shown.record, language: player.language };
-        let servers = match player.playback.log() {
-            Some(log) => log.trace.servers().iter().map(|(id, _)| *id).collect(),
-            None => player.timeline().world().all_servers(),
-        };
-        let is_run = shown.world.is_some();
-        let known_until = |id| {
-            let gone = player.imported_trace().and_then(|it| it.unknown_since(id));
-            gone.map_or(seen, |it| it.min(seen))
-        };
-        let markers = if is_run { markers(player, window) } else { past.markers(window) };
+        let servers = player.timeline().world().all_servers();
+        let bracket = player.shown_bracket();
 
         let mut panel = Self {
+            has_closed_notes: player.playback.closed_notes().is_some(),
+            bands: servers.iter().map(|id| band(id, history, window, seen)).collect(),
+            flights: flights(history, window, until),
+            branches: BranchView::all(player),
+            overview: if player.layout.is_expanded { Some(Overview::of(player)) } else { None },
+            compared: player.playback.pair().and_then(|_| ComparedView::of(player)),
+            console: console(player),
+            measured: bracket.map(|it| (it.period, bracket_label(it, player.language))),
+            ..Self::without_tracks(player, end, markers(player, window))
+        };
+        if player.layout.shows_steps {
+            panel.ticks = step_ticks(player);
+        }
+        panel
+    }
+
+    pub(crate) fn of_log(player: &Player<OpenLog>) -> Self {
+        let OpenLog { trace, record, .. } = &player.playback;
+        let window = player.window;
+        let history = trace.history();
+        let seen = trace.end().min(window.to());
+        let past = HistoryAt { history, record: *record, language: player.language };
+        let bands = trace.servers().iter().map(|&(id, _)| {
+            let known_until = trace.unknown_since(id).map_or(seen, |gone| gone.min(seen));
+            band(id, history, window, known_until)
+        });
+
+        Self {
+            bands: bands.collect(),
+            flights: flights(history, window, trace.end()),
+            overview: if player.layout.is_expanded { Some(overview::of_log(player)) } else { None },
+            ..Self::without_tracks(player, trace.end(), past.markers(window))
+        }
+    }
+
+    /// The controls, the scale and the markers.
+    fn without_tracks(player: &AnyPlayer, end: Time, markers: Vec<MarkerView>) -> Self {
+        let window = player.window;
+        let history = player.playback.history();
+        let record = player.playback.record();
+        Self {
             from: window.from,
             to: window.to(),
             end,
-            record: shown.record,
+            record,
             is_expanded: player.layout.is_expanded,
-            has_closed_notes: player.playback.closed_notes().is_some(),
+            has_closed_notes: false,
             is_playing: player.is_moving(),
             is_play_awaited: false,
             speed: player.pace.speed(),
             speed_label: player.pace.speed_label(),
-            jumps: past.jumps(),
-            bands: servers.iter().map(|id| band(id, history, window, known_until(id))).collect(),
-            flights: flights(history, window, if is_run { until } else { end }),
+            jumps: HistoryAt { history, record, language: player.language }.jumps(),
+            bands: Vec::new(),
+            flights: Vec::new(),
             repairs: markers.iter().map(|it| is_repair(it, player, history)).collect(),
             markers,
-            ticks: if player.layout.shows_steps {
-                step_ticks(player)
-            } else {
-                ticks(window.from, window.to(), 14)
-            },
-            branches: if is_run { BranchView::all(player) } else { Vec::new() },
-            overview: if player.layout.is_expanded { Some(Overview::of(player)) } else { None },
-            compared: player.playback.pair().and_then(|_| ComparedView::of(player)),
+            ticks: ticks(window.from, window.to(), 14),
+            branches: Vec::new(),
+            overview: None,
+            compared: None,
             names: ServerNames::of(player),
-            selected_step: selected_step(player, shown),
+            selected_step: selected_step(player),
             console: Vec::new(),
             measured: None,
             band: None,
-        };
-        if !is_run {
-            return panel;
         }
-
-        let bracket = player.shown_bracket();
-        panel.measured = bracket.map(|it| (it.period, bracket_label(it, player.language)));
-        panel.console = console(player);
-        panel
     }
 
     /// The same with the band of leaders, and a Play that draws attention to itself after a request.
     pub(crate) fn with_band(mut self, player: &Player) -> Self {
         self.is_play_awaited = player.request_awaits_play();
-        if player.playback.log().is_none() {
-            self.band = Some(LeaderBand::of(player, player.playback.history(), self.end));
-        }
+        self.band = Some(LeaderBand::of(player, player.playback.history(), self.end));
         self
     }
 
@@ -186,12 +202,14 @@ impl LeaderBand {
 
 /// True if a marker stands for actions, none of which does harm. Markers at one moment cover each other, so all
 /// actions of that moment count.
-fn is_repair(marker: &MarkerView, player: &Player, history: &History) -> bool {
+fn is_repair(marker: &MarkerView, player: &AnyPlayer, history: &History) -> bool {
     if marker.kind != MarkerKind::Fault || marker.count > 1 {
         return false;
     }
-    if marker.record.is_none() {
-        let actions = player.timeline().branch().script().actions.iter();
+    if marker.record.is_none()
+        && let Some(run) = player.playback.run()
+    {
+        let actions = run.timeline().branch().script().actions.iter();
         return !actions.filter(|it| it.at == marker.time).any(|it| is_harmful(&it.action));
     }
 
@@ -210,10 +228,8 @@ fn console(player: &Player) -> Vec<Stamped<Annotation>> {
     lines[start.max(end.saturating_sub(MAX_CONSOLE_LINES))..end].to_vec()
 }
 
-fn selected_step(
-    player: &Player,
-    shown: &ObservedCluster<'_>,
-) -> Option<(raft::NodeId, sim::Time)> {
+fn selected_step(player: &AnyPlayer) -> Option<(raft::NodeId, sim::Time)> {
+    let shown = player.playback.observed();
     let mut servers = shown.servers.iter().map(|server| server.id);
     let server =
         servers.find(|id| playback::messages::selected_step(&player.playback, *id).is_some())?;

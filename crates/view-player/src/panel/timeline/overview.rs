@@ -48,9 +48,6 @@ const MAX_PIECES: usize = 240;
 
 impl Overview {
     pub(crate) fn of(player: &Player) -> Self {
-        if let Some(log) = player.playback.log() {
-            return of_log(player, log);
-        }
         let all = player.timeline().branches();
         let end = all.iter().map(Branch::end).max().unwrap_or_default();
         let to = edge(end.max(player.playback.known_end()).max(player.window.to()));
@@ -83,7 +80,8 @@ impl Overview {
 }
 
 /// A log is one line.
-fn of_log(player: &Player, log: &OpenLog) -> Overview {
+pub(super) fn of_log(player: &Player<OpenLog>) -> Overview {
+    let log = &player.playback;
     let end = log.trace.end();
     let to = edge(end.max(player.window.to()));
     let lane = Lane {

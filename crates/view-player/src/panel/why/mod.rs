@@ -3,6 +3,7 @@
 pub(crate) mod records;
 
 use crate::state::player::Player;
+use playback::OpenLog;
 use playback::messages::ViolationSummary;
 use records::RecordExplanation;
 use scenario::text;
@@ -30,13 +31,7 @@ pub struct WhyPanel {
 impl WhyPanel {
     /// `has_listing` is true if the algorithm is shown in place of the records.
     pub(crate) fn of(player: &Player, has_listing: bool) -> Self {
-        let is_log = player.playback.log().is_some();
-        let has_losses = !is_log && player.timeline().recent().any(sim::Record::is_loss);
-        let mut violation = None;
-        if is_log || player.playback.causal_chain().is_some() {
-            violation = ViolationSummary::of(&player.playback, player.language).map(Rc::new);
-        }
-
+        let has_losses = player.timeline().recent().any(sim::Record::is_loss);
         let lists_records = player.shows_records() && !has_listing;
         Self {
             records: Rc::new(if lists_records {
@@ -49,7 +44,20 @@ impl WhyPanel {
             shows_losses: has_losses.then_some(player.layout.shows_losses),
             wants_algorithm: player.algorithm_option().is_some(),
             has_handlers: player.has_handlers(),
-            violation,
+            violation: ViolationSummary::of(&player.playback, player.language).map(Rc::new),
+        }
+    }
+
+    pub(crate) fn of_log(player: &Player<OpenLog>) -> Self {
+        let language = player.language;
+        Self {
+            records: Rc::new(records::of_log(&player.playback, language)),
+            hint: text!(language, "why-empty"),
+            shows_records: player.shows_records(),
+            shows_losses: None,
+            wants_algorithm: false,
+            has_handlers: false,
+            violation: ViolationSummary::of_log(&player.playback, language).map(Rc::new),
         }
     }
 }
@@ -58,7 +66,7 @@ fn hint(player: &Player) -> &'static str {
     let language = player.language;
     if player.playback.is_manual() {
         text!(language, "why-empty-manual")
-    } else if player.playback.log().is_none() && player.playback.record() > 0 {
+    } else if player.playback.record() > 0 {
         text!(language, "why-uneventful")
     } else {
         text!(language, "why-empty")

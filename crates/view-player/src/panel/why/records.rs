@@ -64,9 +64,6 @@ impl RecordExplanation {
     }
 
     fn recent(player: &Player, count: usize) -> Vec<Self> {
-        if let Some(log) = player.playback.log() {
-            return of_log(log, player.language);
-        }
         if player.playback.is_manual() {
             return of_steps(player);
         }
@@ -213,7 +210,7 @@ fn why(player: &Player, record: &Record) -> RecordExplanation {
 const MAX_LETTERS: usize = 400;
 
 /// The last lines, each with what it says.
-fn of_log(log: &OpenLog, language: Language) -> Vec<RecordExplanation> {
+pub(super) fn of_log(log: &OpenLog, language: Language) -> Vec<RecordExplanation> {
     let records = (1..=log.record).rev().take(MAX);
     let view = |moment: &log_reader::StateAt| RecordExplanation {
         record: moment.record,

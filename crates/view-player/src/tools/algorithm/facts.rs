@@ -34,6 +34,7 @@ pub(super) fn title(listing: &Listing, language: Language) -> String {
 /// The fields of the input. The title has the sender.
 pub(super) fn input(listing: &Listing) -> Vec<NamedValue> {
     let fields = listing.input.iter().filter(|(name, _)| *name != "sender");
+    #[allow(clippy::wildcard_enum_match_arm, reason = "every other value is its text")]
     let facts = fields.map(|(name, value)| match value {
         Value::Terms(terms) => {
             NamedValue { name, parts: entries(terms.iter().copied(), terms.len()) }

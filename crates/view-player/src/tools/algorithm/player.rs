@@ -5,29 +5,32 @@ use crate::state::choice::Tab;
 use crate::state::msg::PlayerMsg;
 use crate::state::player::Player;
 use crate::state::toolbox::ToolId;
+use playback::Source;
 use scenario::ViewOption;
 
-impl Player {
+impl<S: Source + ?Sized> Player<S> {
     /// True if this run's servers follow the pseudocode.
     pub(crate) fn has_handlers(&self) -> bool {
-        let settings = self.timeline().world().settings();
-        self.playback.log().is_none() && settings.user_servers.is_none() && !settings.raft.paxos
+        let settings = self.world().map(|world| world.settings());
+        settings.is_some_and(|it| it.user_servers.is_none() && !it.raft.paxos)
     }
 
     pub(crate) fn shows_algorithm(&self) -> bool {
         self.shows_records() && self.has_handlers()
     }
 
-    /// True during the search for a line.
-    #[must_use]
-    pub const fn is_searching_line(&self) -> bool {
-        self.algorithm.search.is_some()
-    }
-
     /// Switches Why to the algorithm, with this handler or line; the name may be empty.
     pub fn choose_in_algorithm(&mut self, name: String) {
         self.story.wants_records = Some(true);
         self.algorithm.chosen = name;
+    }
+}
+
+impl Player {
+    /// True during the search for a line.
+    #[must_use]
+    pub const fn is_searching_line(&self) -> bool {
+        self.algorithm.search.is_some()
     }
 
     /// The name that was given to that, if Why has been switched.

@@ -225,6 +225,7 @@ fn notes(event: &Replayed, shown: &[Step<'_>], language: Language) -> Vec<Reason
 }
 
 /// The position of the line whose rule the headline tells, or else of the last one on the path.
+#[allow(clippy::wildcard_enum_match_arm, reason = "every other decision names its rule")]
 fn deciding_row((_, listing): Step<'_>) -> Option<usize> {
     for fired in scenario::by_weight(&listing.fired) {
         let position = listing.rows.iter().position(|row| match fired {
@@ -241,6 +242,7 @@ fn deciding_row((_, listing): Step<'_>) -> Option<usize> {
 }
 
 /// True if this row is the reason why a rule fired.
+#[allow(clippy::wildcard_enum_match_arm, reason = "every other rule has the row that fires it")]
 fn explains_rule(row: &Row, rule: Rule) -> bool {
     match rule {
         Rule::ElectionTimeout | Rule::SplitVote => row.line.id == "term",

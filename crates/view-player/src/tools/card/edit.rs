@@ -83,7 +83,7 @@ pub(super) fn editable(player: &Player) -> Vec<Editable> {
     let world = player.timeline().world();
     let is_raft = !world.settings().raft.paxos && world.settings().user_servers.is_none();
     match target(player) {
-        Some(target) if is_raft && player.playback.log().is_none() => {
+        Some(target) if is_raft => {
             Field::ALL.into_iter().filter_map(|field| present(world, target, field)).collect()
         }
         Some(_) | None => Vec::new(),

@@ -7,7 +7,7 @@ use crate::state::selection::Selection;
 use crate::text::fields::message_field_list;
 use log_reader::Field;
 use playback::messages::{is_named_by_number, with_and};
-use playback::{ObservedCluster, ObservedServer, OpenLog, ServerState};
+use playback::{ObservedServer, OpenLog, ServerState, Source};
 use raft::{Index, NodeId, Role, Term};
 use scenario::{Language, rows, text};
 use sim::{InFlight, RoleKind, Server, Site};
@@ -41,11 +41,15 @@ pub struct PeerView {
 }
 
 impl Inspector {
-    pub(super) fn of(player: &Player, shown: &ObservedCluster<'_>) -> Option<Self> {
-        let Some(world) = shown.world else {
-            let server = shown.servers.iter().find(|it| Some(it.id) == player.selected.server())?;
-            return Some(of_log(player.playback.log()?, server, player.language));
-        };
+    pub(super) fn of_log(player: &Player<OpenLog>) -> Option<Self> {
+        let id = player.selected.server()?;
+        let shown = player.playback.observed();
+        let server = shown.servers.iter().find(|server| server.id == id)?;
+        Some(of_log(&player.playback, server, player.language))
+    }
+
+    pub(super) fn of(player: &Player) -> Option<Self> {
+        let world = player.timeline().world();
         match player.selected.selection? {
             Selection::Link(one, other) => Some(link(player, one, other)),
             Selection::Site(position) => Some(site(sites(player).get(position)?, player.language)),

@@ -18,6 +18,7 @@ use crate::state::player::{Handler, Player};
 use crate::tools::card::view::CardView;
 use inspector::Inspector;
 use panel::CardPanel;
+use playback::OpenLog;
 use state::CardPlace;
 use std::rc::Rc;
 
@@ -33,10 +34,7 @@ impl Handler for Card {
 }
 
 pub(super) fn view(player: &Player, place: CardPlace) -> CardPanel {
-    let mut inspector = None;
-    if player.selected.selection.is_some() {
-        inspector = Inspector::of(player, &player.playback.observed());
-    }
+    let inspector = Inspector::of(player);
     let menu = MenuView::of(player);
 
     CardPanel {
@@ -45,5 +43,16 @@ pub(super) fn view(player: &Player, place: CardPlace) -> CardPanel {
         lists_recoveries: player.selected.is_recovery_open && menu.is_some(),
         inspector,
         menu,
+    }
+}
+
+/// The card of the selected server of an imported log, which offers no actions.
+pub(super) fn view_of_log(player: &Player<OpenLog>) -> CardPanel {
+    let inspector = Inspector::of_log(player);
+    CardPanel {
+        view: inspector.clone().map(|state| Rc::new(CardView::of_log(state, player.is_moving()))),
+        replaces_panel: player.selected.replaces_panel && inspector.is_some(),
+        inspector,
+        ..CardPanel::default()
     }
 }

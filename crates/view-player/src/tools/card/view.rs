@@ -103,16 +103,17 @@ impl CardView {
         })
     }
 
+    /// The card of a server of an imported log.
+    pub(super) fn of_log(state: Inspector, is_playing: bool) -> Self {
+        Self { is_playing, ..Self::of_state(Subject::Server, state) }
+    }
+
     fn of_selection(
         player: &Player,
         state: Option<&Inspector>,
         menu: Option<&MenuView>,
         place: CardPlace,
     ) -> Option<Self> {
-        if player.playback.log().is_some() {
-            return state.map(|state| Self::of_state(Subject::Server, state.clone()));
-        }
-
         let world = player.timeline().world();
         let mut card = match (player.selected.selection, menu) {
             (Some(Selection::Server(id)), _) => {

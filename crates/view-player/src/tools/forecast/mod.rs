@@ -84,7 +84,7 @@ impl Handler for Forecaster {
 }
 
 impl Subject {
-    /// The subject of the store's moment; none if it can have no forecast.
+    /// The subject of the player's moment; none if it can have no forecast.
     fn of(player: &Player) -> Option<Self> {
         let origin = player.playback.forecast_origin()?;
         Some(Self { origin, revision: player.revision })

@@ -15,11 +15,11 @@ pub(super) struct Subject {
 #[derive(Debug)]
 pub(super) struct Latest {
     pub(super) subject: Subject,
-    /// None if the budget was spent without a result. A store that defers no work computes it at its first use.
+    /// None if the budget was spent without a result. A player that defers no work computes it at its first use.
     pub(super) forecast: OnceCell<Option<Forecast>>,
 }
 
-/// The forecasts of a store.
+/// The forecasts of a player.
 #[derive(Debug, Default)]
 pub(crate) struct Forecasts {
     pub(super) last: Option<Rc<Latest>>,

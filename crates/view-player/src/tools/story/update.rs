@@ -2,12 +2,22 @@
 
 use crate::state::choice::Tab;
 use crate::state::notice::Notice;
+use crate::state::player::AnyPlayer;
 use crate::state::player::Player;
 use crate::tools::story::state::{Moment, PAGE_ROWS, StoryMsg};
 use playback::Destination;
+use playback::Playback;
+use playback::Source;
 use playback::messages::Narrator;
 
-impl Player {
+impl<S: Source + ?Sized> Player<S> {
+    /// The moment that is shown.
+    pub fn moment(&self) -> Moment {
+        Moment { time: self.playback.now(), record: self.playback.record() }
+    }
+}
+
+impl AnyPlayer {
     pub(crate) fn handle_story_msg(&mut self, msg: StoryMsg) {
         match msg {
             StoryMsg::ShowRecords(does) => self.choose_records(does),
@@ -19,17 +29,12 @@ impl Player {
         }
     }
 
-    /// The moment that is shown.
-    pub fn moment(&self) -> Moment {
-        Moment { time: self.playback.now(), record: self.playback.record() }
-    }
-
     /// The moment up to which rows are listed. A later one must not answer a question of a lesson.
     fn listed_until(&self) -> Moment {
         let left = self.story.left_at.filter(|(branch, moment)| {
-            *branch == self.timeline().current()
+            *branch == self.playback.branch()
                 && moment.record > self.playback.record()
-                && moment.time <= self.playback.seen_until()
+                && self.playback.run().is_none_or(|run| moment.time <= run.seen_until())
         });
         left.map_or_else(|| self.moment(), |(_, moment)| moment)
     }
@@ -42,7 +47,7 @@ impl Player {
     }
 
     fn go_to_row(&mut self, record: u64) {
-        self.story.left_at = Some((self.timeline().current(), self.listed_until()));
+        self.story.left_at = Some((self.playback.branch(), self.listed_until()));
         self.seek_to(Destination::Record(record));
     }
 
@@ -88,11 +93,10 @@ impl Player {
     }
 
     fn has_room_for_story(&self) -> bool {
-        let playback = &self.playback;
         self.surroundings.has_room_for_story
-            && playback.pair().is_none()
-            && !playback.is_manual()
-            && !self.explains_violation()
+            && self.playback.run().and_then(Playback::pair).is_none()
+            && !self.is_manual()
+            && !self.playback.explains_violation()
             && !self.shows_note()
     }
 }

@@ -1,6 +1,6 @@
 //! The story of the run.
 
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use crate::tools::story::state::PAGE_ROWS;
 use playback::clock;
 use playback::messages::{Narrator, RowReason};
@@ -50,7 +50,7 @@ pub struct StoryRow {
 impl StoryView {
     /// The story; none while Why lists the records.
     #[must_use]
-    pub fn of(player: &Player) -> Option<Self> {
+    pub fn of(player: &AnyPlayer) -> Option<Self> {
         if player.shows_records() {
             return None;
         }
@@ -94,13 +94,13 @@ impl StoryView {
 
     /// The sentences about the committed writes that were lost before this many of the newest rows.
     #[must_use]
-    pub fn earlier_losses(player: &Player, newest: usize) -> Vec<String> {
+    pub fn earlier_losses(player: &AnyPlayer, newest: usize) -> Vec<String> {
         Narrator::of(&player.playback, player.language).earlier_losses(newest)
     }
 }
 
 impl StoryRow {
-    fn of(row: &Row<'_>, narrator: &Narrator<'_>, player: &Player) -> Self {
+    fn of(row: &Row<'_>, narrator: &Narrator<'_>, player: &AnyPlayer) -> Self {
         let event = row.event;
         let sentence = narrator.sentence(row);
 

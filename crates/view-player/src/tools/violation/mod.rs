@@ -7,7 +7,7 @@ pub(crate) mod view;
 use crate::state::choice::Tab;
 use crate::state::msg::PlayerMsg;
 use crate::state::notice::Notice;
-use crate::state::player::{Handler, Player};
+use crate::state::player::{AnyPlayer, Handler, Player};
 use crate::tools::violation::view::ViolationView;
 use playback::{Correction, Destination, RunNotice};
 use raft::{Rule, RuleSet};
@@ -28,8 +28,8 @@ impl Handler for Violation {
     }
 }
 
-pub(super) fn view(player: &Player) -> Option<ViolationView> {
-    if player.explains_violation() { ViolationView::of(player) } else { None }
+pub(super) fn view(player: &AnyPlayer) -> Option<ViolationView> {
+    if player.playback.explains_violation() { ViolationView::of(player) } else { None }
 }
 
 fn show_handler(player: &mut Player, record: u64) {

@@ -3,19 +3,14 @@
 use crate::panel::ViolationSummary;
 use crate::state::player::Player;
 use crate::state::surroundings::HeadlineRoom;
+use playback::Playback;
+use playback::Source;
 use scenario::text;
 
-impl Player {
-    /// True while a violation is explained, in a run or in an imported log.
-    pub fn explains_violation(&self) -> bool {
-        let playback = &self.playback;
-        playback.causal_chain().is_some()
-            || playback.log().is_some_and(|log| log.causal_chain().is_some())
-    }
-
+impl<S: Source + ?Sized> Player<S> {
     /// True if the lab's headline names that violation. Beside a note or a second run it has no room for that.
     pub(crate) fn has_violation_in_headline(&self) -> bool {
-        let playback = &self.playback;
+        let Some(playback) = self.playback.run() else { return false };
         playback.causal_chain().is_some()
             && self.surroundings.headline == HeadlineRoom::Panel
             && playback.pair().is_none()
@@ -24,7 +19,8 @@ impl Player {
 
     /// True if the lesson's panel is open.
     pub fn shows_note(&self) -> bool {
-        self.playback.lesson().is_some_and(|it| !it.is_closed && !it.scenario.notes.is_empty())
+        let lesson = self.playback.run().and_then(Playback::lesson);
+        lesson.is_some_and(|it| !it.is_closed && !it.scenario.notes.is_empty())
     }
 
     /// The label of the button that replays the run on correct Raft; none if it ran on that.
@@ -32,7 +28,7 @@ impl Player {
         if !violation.can_replay {
             return None;
         }
-        Some(match self.playback.edit_count() {
+        Some(match self.playback.run()?.edit_count() {
             0 => text!(self.language, "violation-again"),
             1 => text!(self.language, "violation-without-edit"),
             _ => text!(self.language, "violation-without-edits"),

@@ -1,7 +1,8 @@
 //! The view model of a violation's explanation.
 
 use crate::panel::{StepView, ViolationSummary};
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
+use playback::SourceKind;
 use playback::messages::causes;
 use scenario::text;
 
@@ -27,20 +28,23 @@ pub struct ViolationView {
 impl ViolationView {
     /// The explanation, while it is open.
     #[must_use]
-    pub(crate) fn of(player: &Player) -> Option<Self> {
+    pub(crate) fn of(player: &AnyPlayer) -> Option<Self> {
         let language = player.language;
-        let violation = ViolationSummary::of(&player.playback, language)?;
-        let is_log = player.playback.log().is_some();
-        let shows_chain = if is_log { None } else { Some(player.shows_causal_chain) };
+        let violation = match player.playback.kind() {
+            SourceKind::Run(run) => ViolationSummary::of(run, language)?,
+            SourceKind::Log(log) => ViolationSummary::of_log(log, language)?,
+        };
 
         let mut rows = violation.steps.clone();
         let mut heading = violation.summary.clone();
-        if shows_chain == Some(false) {
-            rows = causes(&player.playback, &violation.steps, language);
-            heading = text!(language, "violation-story").to_owned();
-        }
-        if !is_log {
+        let mut shows_chain = None;
+        if let Some(run) = player.playback.run() {
+            if !player.shows_causal_chain {
+                rows = causes(run, &violation.steps, language);
+                heading = text!(language, "violation-story").to_owned();
+            }
             rows.reverse();
+            shows_chain = Some(player.shows_causal_chain);
         }
 
         Some(Self {

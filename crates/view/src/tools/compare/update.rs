@@ -1,10 +1,35 @@
 //! Choosing the difference between two runs.
 
 use super::state::{ChangeDraft, CompareState};
+use super::trials::update::add_difference;
+use super::view::compared_script;
+use crate::state::effect::Effect;
+use crate::state::request::Request;
 use crate::tools::compare::state::CompareMsg;
 use crate::tools::settings::typed::read_value;
 use scenario::{Change, Comparison};
 use sim::{Bounds, SettingValue, Timeline};
+use view_player::Player;
+
+pub(crate) fn handle(
+    state: &mut CompareState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    msg: CompareMsg,
+) -> Option<Effect> {
+    let comparison = state.update(msg, player.playback.timeline())?;
+    let script = compared_script(state, &player.playback);
+    if comparison.changed(script) == *script {
+        return None;
+    }
+
+    if state.trials.study().is_some() {
+        add_difference(state, requests, comparison.change);
+        return Some(Effect::UpdateAddress);
+    }
+    requests.push(Request::Compare(comparison));
+    None
+}
 
 impl CompareState {
     /// Handles a message. Returns the comparison to start, once the user has confirmed one.

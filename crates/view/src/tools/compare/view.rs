@@ -1,7 +1,6 @@
 //! Two runs side by side: the choice of a difference, and what came of it.
 
 use super::state::CompareState;
-use crate::state::lab::Lab;
 use playback::messages::{change_names, run_names};
 use playback::{Pair, Playback, clock};
 use raft::{Fired, Rule};
@@ -159,11 +158,10 @@ impl ChangeDraftView {
 }
 
 impl CompareView {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let state = &lab.compare;
-        let Player { playback, language, .. } = &lab.player;
+    pub(crate) fn of(state: &CompareState, player: &Player) -> Self {
+        let Player { playback, language, .. } = player;
         let language = *language;
-        let pair = playback.pair().and_then(|pair| PairView::of(lab, pair));
+        let pair = playback.pair().and_then(|pair| PairView::of(player, pair));
         let has_choices = pair.is_none() || state.trials.study().is_some();
         Self {
             choices: if has_choices { choices(state, playback, language) } else { Vec::new() },
@@ -218,9 +216,9 @@ fn choices(
 }
 
 impl PairView {
-    fn of(lab: &Lab, pair: &Pair) -> Option<Self> {
-        let playback = &lab.player.playback;
-        let language = lab.player.language;
+    fn of(player: &Player, pair: &Pair) -> Option<Self> {
+        let playback = &player.playback;
+        let language = player.language;
         let names = RunNames::of(playback, language)?;
         let runs = runs(playback)?;
         let left_out =
@@ -265,7 +263,7 @@ impl PairView {
         });
 
         // While the runs play, the slower one may be about to make the same decision.
-        let may_catch_up = lab.player.is_moving() || pair.is_behind;
+        let may_catch_up = player.is_moving() || pair.is_behind;
         let found = if may_catch_up {
             pair.divergence.found().cloned()
         } else {

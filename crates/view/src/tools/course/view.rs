@@ -1,8 +1,9 @@
 //! The list of lessons, as a course.
 
-use crate::state::lab::Lab;
+use crate::state::course_progress::CourseProgress;
 use scenario::lessons::{Lesson, heading_of};
 use scenario::{lessons, text};
+use view_player::Player;
 
 /// The list of lessons.
 #[derive(Clone, Debug, PartialEq)]
@@ -65,9 +66,12 @@ pub struct LessonRow {
 }
 
 impl Course {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let progress = &lab.course_progress;
-        let language = lab.player.language;
+    pub(crate) fn of(
+        progress: &CourseProgress,
+        removed: &Option<(usize, String)>,
+        player: &Player,
+    ) -> Self {
+        let language = player.language;
         let row = |(lesson, number): (&Lesson, usize)| {
             let scenario = lesson.scenario();
             let row = LessonRow {
@@ -127,21 +131,21 @@ impl Course {
             next,
             chapters: rows.chunk_by(|a, b| a.0 == b.0).map(chapter).collect(),
             user_lessons: progress.titles(language),
-            removed: lab.dialogs.dropped.as_ref().map(|(_, text)| {
+            removed: removed.as_ref().map(|(_, text)| {
                 scenario::parse(text)
                     .map(|it| it.title.read(language).to_owned())
                     .unwrap_or_default()
             }),
-            closed_scenario: closed_scenario(lab),
+            closed_scenario: closed_scenario(player),
         }
     }
 }
 
 /// The name of the reader's own scenario, if it has notes and its panel is closed.
-fn closed_scenario(lab: &Lab) -> Option<String> {
-    let lesson = lab.player.playback.closed_notes()?;
-    Some(match lesson.scenario.title.read(lab.player.language) {
-        "" => text!(lab.player.language, "user-scenario-untitled").to_owned(),
-        title => text!(lab.player.language, "user-scenario", title = title),
+fn closed_scenario(player: &Player) -> Option<String> {
+    let lesson = player.playback.closed_notes()?;
+    Some(match lesson.scenario.title.read(player.language) {
+        "" => text!(player.language, "user-scenario-untitled").to_owned(),
+        title => text!(player.language, "user-scenario", title = title),
     })
 }

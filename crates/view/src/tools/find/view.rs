@@ -1,13 +1,13 @@
 //! The find tool: a search for the shortest run that breaks without a rule.
 
-use crate::state::lab::Lab;
 use crate::tools::find::finder::SearchOptions;
-use crate::tools::find::state::RandomSearch;
+use crate::tools::find::state::{FindState, RandomSearch};
 use crate::tools::find::update::can_find_from_now;
 use playback::clock;
 use raft::Rule;
 use scenario::{rows, text};
 use sim::Time;
+use view_player::Player;
 
 /// The find tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -91,11 +91,10 @@ impl StepsView {
 }
 
 impl FindView {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let language = lab.player.language;
-        let search = lab.find.search.as_ref();
-        let off =
-            search.map_or(lab.player.timeline().world().settings().raft.off, |search| search.off);
+    pub(crate) fn of(state: &FindState, player: &Player) -> Self {
+        let language = player.language;
+        let search = state.search.as_ref();
+        let off = search.map_or(player.timeline().world().settings().raft.off, |search| search.off);
         let rules = Rule::ALL.iter().copied().filter(|rule| rule.can_be_off());
         let off = rules.clone().filter(|rule| off.contains(*rule));
         let progress = |search: &RandomSearch| {
@@ -104,8 +103,8 @@ impl FindView {
         };
         Self {
             off: off.map(|rule| (rule.id(), language.part(rows!("off"), rule.id(), 0))).collect(),
-            options: lab.find.options,
-            can_continue: can_find_from_now(lab),
+            options: state.options,
+            can_continue: can_find_from_now(state, player),
             choices: rules
                 .map(|rule| (rule, language.part(rows!("protection"), rule.id(), 0)))
                 .collect(),
@@ -114,13 +113,13 @@ impl FindView {
             coverage: search.map_or(String::new(), |search| {
                 text!(language, "find-reached", rules = search.rules.len())
             }),
-            found: search.and_then(|search| found(search, lab)),
+            found: search.and_then(|search| found(search, player)),
         }
     }
 }
 
-fn found(search: &RandomSearch, lab: &Lab) -> Option<FoundView> {
-    let language = lab.player.language;
+fn found(search: &RandomSearch, player: &Player) -> Option<FoundView> {
+    let language = player.language;
     let (scenario, (ms, _)) = search.shortest.as_ref().zip(search.steps.last())?;
     let violated = crate::tools::find::found::violation(scenario).map(|(_, property)| property);
     let action =

@@ -1,11 +1,15 @@
 //! Log files that the browser has read.
 
 use log_reader::{DateOrder, SkippedFile, Unit};
+use playback::OpenLog;
 use playback::{Chunk, LogStream};
+use view_player::Player;
 use view_player::{MsgClass, VIEW};
 
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ImportState {
+/// A log that is shown in the place of the run.
+#[derive(Clone, Debug)]
+pub(crate) struct ImportedLog {
+    pub(crate) player: Player<OpenLog>,
     /// True if the log is followed while it grows; none if its files cannot be read again.
     pub(crate) follows: Option<bool>,
     /// The parser of a log that is followed.

@@ -1,139 +1,135 @@
 //! Reading the log of another cluster.
 
+use super::state::{ImportMsg, ImportedLog, LoadedFiles};
 use crate::state::effect::Effect;
-use crate::state::lab::Lab;
-use crate::tools::import::state::LoadedFiles;
-use log_reader::{DateOrder, Limit, Options, SkippedFile, Unit};
+use crate::state::request::Request;
+use log_reader::{Limit, Options, SkippedFile};
 use playback::{Chunk, LogPosition, LogStream, OpenLog};
-use sim::{Duration, Time};
-use view_player::Notice;
-use view_player::choice::Tool;
+use view_player::{AnyPlayer, Notice, Player, PlayerMsg};
 
-/// Shows a log in the place of the run, which comes back when the log is closed.
-pub(super) fn open_file(lab: &mut Lab, name: String, text: String) {
-    load(lab, LoadedFiles::Open(vec![Chunk::complete(name, text)], Vec::new(), None));
-}
-
-pub(super) fn load(lab: &mut Lab, load: LoadedFiles) {
-    let result = match load {
-        LoadedFiles::Open(chunks, skipped, follows) => open_log(lab, chunks, &skipped, follows),
-        LoadedFiles::Append(chunks, skipped) => append_log(lab, chunks, &skipped),
-        LoadedFiles::TooLong => Err(Limit::Bytes),
-    };
-    if let Err(limit) = result {
-        lab.import.follows = None;
-        lab.import.reading = None;
-        lab.player.notices.show(Notice::LogRefused(limit));
-    }
-}
-
-fn open_log(
-    lab: &mut Lab,
-    chunks: Vec<Chunk>,
-    skipped: &[SkippedFile],
-    follows: Option<bool>,
-) -> Result<(), Limit> {
-    let log = LogStream::new(chunks, skipped, Options::default()).open()?;
-    lab.import.follows = follows;
-    lab.import.reading = None;
-    lab.player.notices.dismiss();
-    lab.leave_run();
-    lab.drawer.tool = Some(Tool::Import);
-    lab.player.playback.open_log(log);
-    fit_log(lab);
-    if follows == Some(true) {
-        follow_log(lab, true);
-    }
-    Ok(())
-}
-
-/// Reads more of each file. The newest moment stays shown if it was.
-fn append_log(lab: &mut Lab, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
-    let Some(log) = lab.player.playback.log() else { return Ok(()) };
-    let position = LogPosition::of(log);
-    let reading = match &mut lab.import.reading {
-        Some(reading) => {
-            for note in skipped {
-                reading.skip(note);
-            }
-            for (file, chunk) in chunks.into_iter().enumerate() {
-                reading.push(file, chunk);
-            }
-            reading
+pub(crate) fn handle(
+    state: &mut Option<Box<ImportedLog>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    msg: ImportMsg,
+) -> Option<Effect> {
+    match msg {
+        ImportMsg::Open(name, text) => {
+            let files = LoadedFiles::Open(vec![Chunk::complete(name, text)], Vec::new(), None);
+            load(state, player, requests, files);
         }
-        none => none.insert(Box::new(LogStream::new(chunks, skipped, log.options()))),
+        ImportMsg::Loaded(files) => load(state, player, requests, files),
+        ImportMsg::Follow(does) => state.as_mut()?.follow(does),
+        ImportMsg::ShowCluster(position) => state.as_mut()?.change(|log| log.with(position)),
+        ImportMsg::Patterns(patterns) => {
+            let player = &mut state.as_mut()?.player;
+            player.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
+        }
+        ImportMsg::Unit(unit) => state.as_mut()?.reparse(|log| log.unit = Some(unit)),
+        ImportMsg::DateOrder(order) => state.as_mut()?.reparse(|log| log.date_order = Some(order)),
+        ImportMsg::Reparse => state.as_mut()?.reparse(|_| {}),
+        ImportMsg::Save => return state.as_ref().map(|_| Effect::SaveLog),
+    }
+    None
+}
+
+fn load(
+    state: &mut Option<Box<ImportedLog>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    files: LoadedFiles,
+) {
+    let limit = match (files, state.as_mut()) {
+        (LoadedFiles::Open(chunks, skipped, follows), old) => {
+            match LogStream::new(chunks, &skipped, Options::default()).open() {
+                Ok(log) => {
+                    let shown: &AnyPlayer = old.map_or(player, |old| &old.player);
+                    *state = Some(Box::new(ImportedLog::new(log, shown, follows)));
+                    return requests.push(Request::ShowLog);
+                }
+                Err(limit) => limit,
+            }
+        }
+        (LoadedFiles::Append(chunks, skipped), Some(log)) => match log.append(chunks, &skipped) {
+            Ok(()) => return,
+            Err(limit) => limit,
+        },
+        (LoadedFiles::Append(..), None) => return,
+        (LoadedFiles::TooLong, _) => Limit::Bytes,
     };
-    let grown = reading.open()?;
-    lab.player.playback.change_log(|_| position.restore(grown));
-    Ok(())
+
+    if let Some(log) = state {
+        log.follows = None;
+        log.reading = None;
+    }
+    requests.push(Request::Notify(Notice::LogRefused(limit)));
 }
 
-pub(super) fn follow_log(lab: &mut Lab, does: bool) {
-    lab.import.follows = lab.import.follows.map(|_| does);
-    if does {
-        let end = lab.player.playback.last_moment();
-        lab.player.seek(end);
+impl ImportedLog {
+    fn new(log: OpenLog, shown: &AnyPlayer, follows: Option<bool>) -> Self {
+        let mut imported = Self { player: Player::of_log(log, shown), follows, reading: None };
+        if follows == Some(true) {
+            imported.follow(true);
+        }
+        imported
+    }
+
+    /// Reads more of each file. The newest moment stays shown if it was.
+    fn append(&mut self, chunks: Vec<Chunk>, skipped: &[SkippedFile]) -> Result<(), Limit> {
+        let log = &self.player.playback;
+        let position = LogPosition::of(log);
+        let reading = match &mut self.reading {
+            Some(reading) => {
+                for note in skipped {
+                    reading.skip(note);
+                }
+                for (file, chunk) in chunks.into_iter().enumerate() {
+                    reading.push(file, chunk);
+                }
+                reading
+            }
+            none => none.insert(Box::new(LogStream::new(chunks, skipped, log.options()))),
+        };
+
+        let grown = reading.open()?;
+        self.player.change_log(|_| position.restore(grown));
+        Ok(())
+    }
+
+    fn follow(&mut self, does: bool) {
+        self.follows = self.follows.map(|_| does);
+        if does {
+            self.player.dispatch(PlayerMsg::ToEnd);
+        }
+    }
+
+    /// Reads the same text again, with the typed patterns and this choice.
+    fn reparse(&mut self, choose: impl FnOnce(&mut OpenLog)) {
+        choose(&mut self.player.playback);
+        self.change(OpenLog::reparse);
+        if let Some(reading) = &mut self.reading {
+            let log = &self.player.playback;
+            reading.resume(&log.trace, log.options());
+        }
+    }
+
+    /// Shows another cluster or another reading, whole.
+    fn change(&mut self, change: impl FnOnce(OpenLog) -> OpenLog) {
+        self.player.change_log(change);
+        if self.player.playback.pattern_error.is_none() {
+            self.player.fit_log();
+        }
     }
 }
-
-/// Shows another cluster of the log that is open, by its place in [`Lab::imported_trace`].
-pub(super) fn show_cluster(lab: &mut Lab, position: usize) {
-    change_log(lab, |log| log.with(position));
-}
-
-pub(super) fn type_patterns(lab: &mut Lab, patterns: String) {
-    lab.player.playback.change_log(|log| OpenLog { patterns, pattern_error: None, ..log });
-}
-
-pub(super) fn choose_unit(lab: &mut Lab, unit: Unit) {
-    lab.player.playback.change_log(|log| OpenLog { unit: Some(unit), ..log });
-    reparse(lab);
-}
-
-pub(super) fn choose_date_order(lab: &mut Lab, order: DateOrder) {
-    lab.player.playback.change_log(|log| OpenLog { date_order: Some(order), ..log });
-    reparse(lab);
-}
-
-/// Reads the same text with the typed patterns.
-pub(super) fn reparse(lab: &mut Lab) {
-    change_log(lab, OpenLog::reparse);
-    if let Some((reading, log)) = lab.import.reading.as_mut().zip(lab.player.playback.log()) {
-        reading.resume(&log.trace, log.options());
-    }
-}
-
-fn change_log(lab: &mut Lab, change: impl FnOnce(OpenLog) -> OpenLog) {
-    lab.player.playback.change_log(change);
-    if lab.player.playback.log().is_some_and(|log| log.pattern_error.is_none()) {
-        fit_log(lab);
-    }
-}
-
-fn fit_log(lab: &mut Lab) {
-    let now = lab.player.playback.now();
-    let end = lab.player.playback.known_end();
-    lab.player.window.fit(end);
-    if MAX_INITIAL_WINDOW < end.since(Time::ZERO) {
-        let half = Duration(MAX_INITIAL_WINDOW.0 / 2);
-        lab.player.window.length = MAX_INITIAL_WINDOW;
-        lab.player.window.from = Time(now.since(Time::ZERO + half).0);
-    }
-}
-
-pub(super) fn save_log(lab: &Lab) -> Option<Effect> {
-    lab.player.playback.log().map(|_| Effect::SaveLog)
-}
-
-/// The longest part of a log that the timeline shows at first.
-const MAX_INITIAL_WINDOW: Duration = Duration::ms(6_000);
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::page::Page;
+    use crate::state::lab::Lab;
     use crate::tools::import::state::ImportMsg;
     use crate::tools::import::view::ImportView;
+    use sim::Time;
     use view_player::PlayerMsg;
 
     use crate::state::msg::Msg;
@@ -153,7 +149,7 @@ mod tests {
     }
 
     fn now(lab: &Lab) -> (u64, Time) {
-        let log = lab.player.playback.log().expect("a log");
+        let log = lab.log_player().map(|it| &it.playback).expect("a log");
         (log.record, log.now)
     }
 
@@ -189,7 +185,7 @@ mod tests {
             before
         );
         lab.dispatch(Msg::CloseLog);
-        assert!(lab.player.playback.log().is_none());
+        assert!(lab.log_player().map(|it| &it.playback).is_none());
         assert_eq!(Page::of(&lab, false).chrome.header.servers, 5);
     }
 
@@ -208,14 +204,14 @@ mod tests {
             Chunk::complete("s2.log".to_owned(), other),
         ];
         lab.dispatch(Msg::Import(ImportMsg::Loaded(LoadedFiles::Open(files, Vec::new(), None))));
-        let view = ImportView::of(&lab);
+        let view = ImportView::of(lab.log.as_deref(), Language::ENGLISH);
         let of = |row: &crate::tools::ClusterRow| (row.is_shown, row.violation_count.is_some());
         assert_eq!(
             view.clusters.iter().map(of).collect::<Vec<_>>(),
             [(true, true), (false, false)]
         );
         lab.dispatch(Msg::Import(ImportMsg::ShowCluster(1)));
-        assert!(ImportView::of(&lab).clusters[1].is_shown);
+        assert!(ImportView::of(lab.log.as_deref(), Language::ENGLISH).clusters[1].is_shown);
     }
 
     #[test]
@@ -236,7 +232,7 @@ mod tests {
         let append =
             |text| Msg::Import(ImportMsg::Loaded(LoadedFiles::Append(chunks(text), Vec::new())));
         lab.dispatch(open(None));
-        assert_eq!(ImportView::of(&lab).follows, None);
+        assert_eq!(ImportView::of(lab.log.as_deref(), Language::ENGLISH).follows, None);
         lab.dispatch(open(Some(false)));
         lab.dispatch(Msg::Import(ImportMsg::Follow(true)));
         assert!(lab.follows_log());
@@ -313,7 +309,7 @@ mod tests {
         let mut lab = open();
         let log = "09:00:00 a1 became leader\n12:00:00 b2 became leader\n";
         lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
-        assert!(lab.player.window.from > Time::ms(60_000));
+        assert!(lab.on_screen().window.from > Time::ms(60_000));
 
         let mut reloaded = open();
         reloaded.dispatch(Msg::Reload(Box::new(lab.visit())));
@@ -328,7 +324,10 @@ mod tests {
         lab.dispatch(Msg::Import(ImportMsg::Open("a.log".to_owned(), log.into())));
         assert_eq!(now(&lab).0, 3);
 
-        let report = crate::tools::import::view::ImportView::of(&lab).report.expect("a report");
+        let report =
+            crate::tools::import::view::ImportView::of(lab.log.as_deref(), Language::ENGLISH)
+                .report
+                .expect("a report");
         let rows: Vec<String> = report.leaders.iter().map(|row| row.text()).collect();
         assert_eq!(rows[1], "12:00:00  b2 was leader, in an unknown term.");
 
@@ -370,7 +369,10 @@ mod tests {
     fn a_lesson_takes_the_place_of_a_log() {
         let mut lab = open();
         lab.dispatch(Msg::OpenLesson("cut-off-leader"));
-        assert!(lab.player.playback.log().is_none() && lab.player.playback.lesson().is_some());
+        assert!(
+            lab.log_player().map(|it| &it.playback).is_none()
+                && lab.player.playback.lesson().is_some()
+        );
     }
 
     #[test]
@@ -378,9 +380,13 @@ mod tests {
         let mut lab = open();
         lab.dispatch(Msg::Import(ImportMsg::Patterns("{server} {role".to_owned())));
         lab.dispatch(Msg::Import(ImportMsg::Reparse));
-        assert!(lab.player.playback.log().is_some_and(|log| log.pattern_error.is_some()));
+        assert!(
+            lab.log_player().map(|it| &it.playback).is_some_and(|log| log.pattern_error.is_some())
+        );
         lab.dispatch(Msg::Import(ImportMsg::Patterns("{server}hing".to_owned())));
         lab.dispatch(Msg::Import(ImportMsg::Reparse));
-        assert!(lab.player.playback.log().is_some_and(|log| log.pattern_error.is_none()));
+        assert!(
+            lab.log_player().map(|it| &it.playback).is_some_and(|log| log.pattern_error.is_none())
+        );
     }
 }

@@ -1,10 +1,12 @@
 //! The drawer of a log: what was understood of its file, and what was left out.
 
-use crate::state::lab::Lab;
+use super::state::ImportedLog;
+use log_reader::Trace;
+use playback::OpenLog;
 use playback::messages::{
     Claim, Diagnosis, LeaderRow, LogFile, checked, violation_count, warnings,
 };
-use scenario::text;
+use scenario::{Language, text};
 use std::rc::Rc;
 
 /// The least that a line says.
@@ -26,14 +28,14 @@ pub struct ImportView {
 }
 
 impl ImportView {
-    pub(super) fn of(lab: &Lab) -> Self {
-        let language = lab.player.language;
+    pub(crate) fn of(state: Option<&ImportedLog>, language: Language) -> Self {
+        let log = state.map(|imported| &imported.player.playback);
         Self {
-            file: lab.player.playback.log().map(|log| LogFile::of(log, language)),
+            file: log.map(|log| LogFile::of(log, language)),
             format: text!(language, "log-format", example = EXAMPLE),
-            follows: lab.import.follows,
-            clusters: cluster_rows(lab),
-            report: LogReport::of(lab),
+            follows: state.and_then(|imported| imported.follows),
+            clusters: log.map(|log| cluster_rows(log, language)).unwrap_or_default(),
+            report: log.and_then(|log| LogReport::of(&log.trace, language)),
         }
     }
 }
@@ -52,11 +54,10 @@ pub struct ClusterRow {
 }
 
 /// The clusters of the imported log; empty unless it has several.
-pub(crate) fn cluster_rows(lab: &Lab) -> Vec<ClusterRow> {
-    let language = lab.player.language;
-    let Some(log) = lab.player.playback.log().filter(|log| log.clusters.len() > 1) else {
+fn cluster_rows(log: &OpenLog, language: Language) -> Vec<ClusterRow> {
+    if log.clusters.len() <= 1 {
         return Vec::new();
-    };
+    }
 
     let mut rows = Vec::new();
     for trace in log.clusters.iter() {
@@ -93,9 +94,7 @@ pub struct LogReport {
 }
 
 impl LogReport {
-    fn of(lab: &Lab) -> Option<Self> {
-        let trace = lab.player.imported_trace()?;
-        let language = lab.player.language;
+    fn of(trace: &Trace, language: Language) -> Option<Self> {
         (0 < trace.record_count()).then(|| Self {
             is_guessed: trace.is_guessed(),
             diagnosis: Diagnosis::of(trace, language),

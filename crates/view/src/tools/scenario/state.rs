@@ -1,7 +1,9 @@
 //! The text in the scenario editor.
 
+use scenario::{Change, Language, Scenario};
 use scenario::{ParseError, Verdict};
 use sim::BranchId;
+use sim::Setting;
 use view_player::{CHANGES, MsgClass, OPENS, RUN};
 
 #[derive(Clone, Debug, Default)]
@@ -12,6 +14,64 @@ pub(crate) struct ScenarioState {
     pub(crate) user_text: Option<String>,
     /// The results of the expectations.
     pub(crate) verdicts: Option<Verdicts>,
+    /// The drafts that were replaced before they were run, the latest last.
+    pub(crate) old_drafts: Vec<String>,
+}
+
+impl ScenarioState {
+    /// The state beside another run, which keeps only the old drafts.
+    pub(crate) fn for_another_run(self) -> Self {
+        Self { old_drafts: self.old_drafts, ..Self::default() }
+    }
+
+    /// The text of a scenario of this run: as the user wrote it if it is still the same, or else with their comments.
+    pub(crate) fn text_of(&self, scenario: &Scenario) -> String {
+        let printed = scenario::print(scenario);
+        let Some(written) = &self.user_text else { return printed };
+
+        let is_same = |text: &str| {
+            scenario::parse(text)
+                .is_ok_and(|own| scenario::print(&Scenario { end: scenario.end, ..own }) == printed)
+        };
+        if is_same(written) {
+            return written.clone();
+        }
+
+        // The text of a stored run does not say that it lacks the later corrections.
+        if let Ok(own) = scenario::parse(written)
+            && let Some(header) = written.lines().find(|line| line.starts_with("raft-scenario"))
+        {
+            let mut lines = header.to_owned();
+            for setting in Setting::corrections() {
+                let stored = setting.get(&scenario.script.settings);
+                if stored != setting.get(&own.script.settings) {
+                    lines += &format!("\n{}", Change::Setting(setting, stored));
+                }
+            }
+
+            let uncorrected = written.replacen(header, &lines, 1);
+            if is_same(&uncorrected) {
+                return uncorrected;
+            }
+        }
+        scenario::with_comments(&printed, written)
+    }
+
+    /// Keeps an earlier draft, unless the editor or the run still has it, or nobody has written it. True if it did.
+    pub(crate) fn keep_draft(&mut self, text: String, language: Language) -> bool {
+        let current = self.draft.as_ref().map(|it| &it.text);
+        if current == Some(&text)
+            || self.user_text.as_ref() == Some(&text)
+            || text.trim().is_empty()
+            || text == scenario::template(language)
+        {
+            return false;
+        }
+
+        self.old_drafts.retain(|it| *it != text && Some(it) != current);
+        self.old_drafts.push(text);
+        true
+    }
 }
 
 /// A scenario that is being written.

@@ -1,9 +1,10 @@
 //! The scenario tool: the text of the run, and the results of its expectations.
 
-use crate::state::lab::Lab;
+use crate::tools::scenario::state::ScenarioState;
 use scenario::typography::join;
 use scenario::{ParseError, Verdict, text};
 use sim::Time;
+use view_player::Player;
 use view_player::words::Language;
 
 /// The scenario as text.
@@ -71,15 +72,15 @@ pub enum State {
 }
 
 impl ScenarioView {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let language = lab.player.language;
-        let draft = lab.scenario.draft.as_ref();
-        let judged = lab.scenario.verdicts.as_ref();
+    pub(crate) fn of(state: &ScenarioState, player: &Player) -> Self {
+        let language = player.language;
+        let draft = state.draft.as_ref();
+        let judged = state.verdicts.as_ref();
         let run = || judged.map(|judged| judged.text.clone()).unwrap_or_default();
         let errors = draft.map_or(&[][..], |draft| &draft.errors);
         let errors = errors.iter().map(|error| error_view(error, language)).collect();
         let verdicts = judged.map_or(&[][..], |judged| &judged.verdicts);
-        let verdicts = verdicts.iter().map(|verdict| view(lab, verdict));
+        let verdicts = verdicts.iter().map(|verdict| view(player, verdict));
         let (mut verdicts, others): (Vec<_>, Vec<_>) =
             verdicts.partition(|verdict| verdict.state == State::Failed);
         verdicts.extend(others);
@@ -95,8 +96,7 @@ impl ScenarioView {
 
         let is_current = draft.is_none_or(|it| it.is_applied);
         let warnings = if is_current { judged.map(|it| it.warnings.clone()) } else { None };
-        let has_notes =
-            lab.player.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
+        let has_notes = player.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         Self {
             text: draft.map_or_else(run, |draft| draft.text.clone()),
             is_draft: draft.is_some(),
@@ -106,7 +106,7 @@ impl ScenarioView {
             is_current,
             is_outdated: draft.is_some_and(|it| it.is_outdated),
             is_lesson: has_notes,
-            has_old_draft: !lab.undo_history.drafts.is_empty(),
+            has_old_draft: !state.old_drafts.is_empty(),
             warnings: warnings.unwrap_or_default(),
         }
     }
@@ -128,11 +128,11 @@ fn error_view(error: &ParseError, language: Language) -> ErrorView {
     }
 }
 
-fn view(lab: &Lab, verdict: &Verdict) -> VerdictView {
-    let language = lab.player.language;
+fn view(player: &Player, verdict: &Verdict) -> VerdictView {
+    let language = player.language;
     let at = verdict.at;
     let (state, text) = match &verdict.found {
-        _ if lab.player.timeline().now() < at => {
+        _ if player.timeline().now() < at => {
             (State::Pending, text!(language, "verdict-waits", at = at))
         }
         None => (State::Passed, text!(language, "verdict-holds").to_owned()),

@@ -1,16 +1,15 @@
 //! The network tool: the reachability of servers, and the properties of each link.
 
-use crate::state::lab::Lab;
 use crate::state::msg::Msg;
-use crate::tools::settings::state::SettingsMsg;
+use crate::tools::settings::state::{SettingsMsg, SettingsState};
 use raft::NodeId;
 use scenario::{print_value, rows, text};
 use sim::{
     Duration, FaultKinds, LinkAction, LinkSelector, RandomFaults, RandomFaultsAction, Section,
     Setting, SettingValue, Settings,
 };
-use view_player::PlayerMsg;
 use view_player::panel::FaultMark;
+use view_player::{Player, PlayerMsg};
 
 /// The network tool.
 #[derive(Clone, Debug, PartialEq)]
@@ -105,34 +104,37 @@ pub(crate) fn link_setting_rows() -> impl Iterator<Item = &'static Setting> {
 }
 
 impl NetworkView {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let world = lab.player.timeline().world();
-        let language = lab.player.language;
+    pub(crate) fn of(state: &SettingsState, player: &Player) -> Self {
+        let world = player.timeline().world();
+        let language = player.language;
         let servers: Vec<NodeId> = world.all_servers().iter().collect();
-        let chosen = selected_link(lab);
+        let chosen = selected_link(state, player);
         let row = |from: &NodeId| {
-            servers.iter().map(|to| (from != to).then(|| cell(lab, *from, *to, chosen))).collect()
+            servers
+                .iter()
+                .map(|to| (from != to).then(|| cell(player, *from, *to, chosen)))
+                .collect()
         };
         let rows: Vec<Vec<Option<LinkCell>>> = servers.iter().map(row).collect();
         let all = || rows.iter().flatten().flatten();
         let differ = all().filter(|cell| !cell.value.is_empty()).count();
         let cut = all().filter(|cell| cell.is_cut).count();
         Self {
-            selected: chosen.map(|(from, to)| link_settings(lab, from, to)),
+            selected: chosen.map(|(from, to)| link_settings(state, player, from, to)),
             summary: text!(language, "network-tally", differ = differ, cut = cut),
             can_heal: world.allows(&LinkAction::Heal().into()).is_ok(),
-            random_faults: random_faults_view(lab),
+            random_faults: random_faults_view(state, player),
             servers,
             rows,
         }
     }
 }
 
-fn random_faults_view(lab: &Lab) -> RandomFaultsView {
-    let world = lab.player.timeline().world();
-    let language = lab.player.language;
+fn random_faults_view(state: &SettingsState, player: &Player) -> RandomFaultsView {
+    let world = player.timeline().world();
+    let language = player.language;
     let (made, count) = world.random_faults();
-    let operation = random_faults(lab);
+    let operation = random_faults(state, player);
     let kind = |(position, id): (usize, &&'static str)| {
         let faults = operation.kinds.toggled(position);
         let msg = Msg::Settings(SettingsMsg::SetRandomFaults(RandomFaults {
@@ -153,9 +155,9 @@ fn random_faults_view(lab: &Lab) -> RandomFaultsView {
     }
 }
 
-fn cell(lab: &Lab, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> LinkCell {
-    let world = lab.player.timeline().world();
-    let language = lab.player.language;
+fn cell(player: &Player, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -> LinkCell {
+    let world = player.timeline().world();
+    let language = player.language;
     let is_cut = !world.connects(from, to);
     let own = world.link_settings(from, to);
     let figure = own.first().map(|(_, value)| match value {
@@ -188,12 +190,17 @@ fn cell(lab: &Lab, from: NodeId, to: NodeId, chosen: Option<(NodeId, NodeId)>) -
     }
 }
 
-fn link_settings(lab: &Lab, from: NodeId, to: NodeId) -> LinkSettingsView {
-    let world = lab.player.timeline().world();
-    let language = lab.player.language;
+fn link_settings(
+    state: &SettingsState,
+    player: &Player,
+    from: NodeId,
+    to: NodeId,
+) -> LinkSettingsView {
+    let world = player.timeline().world();
+    let language = player.language;
     let links = LinkSelector::one(from, to);
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
-    let wrong = lab.settings.invalid.as_ref();
+    let wrong = state.invalid.as_ref();
     let setting = |setting: &'static Setting| {
         let value = setting.get(&settings);
         let wrong = wrong.filter(|(which, _)| *which == Some(setting));
@@ -232,16 +239,16 @@ fn link_settings(lab: &Lab, from: NodeId, to: NodeId) -> LinkSettingsView {
 }
 
 /// The selected link, or the first one.
-pub(super) fn selected_link(lab: &Lab) -> Option<(NodeId, NodeId)> {
-    let servers = lab.player.timeline().world().all_servers();
+pub(super) fn selected_link(state: &SettingsState, player: &Player) -> Option<(NodeId, NodeId)> {
+    let servers = player.timeline().world().all_servers();
     let is_there = |link: &(NodeId, NodeId)| servers.contains(link.0) && servers.contains(link.1);
     let mut first = servers.iter();
-    lab.settings.link.filter(is_there).or_else(|| first.next().zip(first.next()))
+    state.link.filter(is_there).or_else(|| first.next().zip(first.next()))
 }
 
 /// The faults that happen by themselves, or would.
-pub(super) fn random_faults(lab: &Lab) -> RandomFaults {
+pub(super) fn random_faults(state: &SettingsState, player: &Player) -> RandomFaults {
     let default_faults = RandomFaults { interval: Duration::ms(500), kinds: FaultKinds::DEFAULT };
-    let (made, _) = lab.player.timeline().world().random_faults();
-    made.or(lab.settings.faults).unwrap_or(default_faults)
+    let (made, _) = player.timeline().world().random_faults();
+    made.or(state.faults).unwrap_or(default_faults)
 }

@@ -1,11 +1,13 @@
 //! The rules tool: the mistakes by subject, the other rules by chapter, and their counts in this run.
 
-use crate::state::lab::Lab;
+use crate::tools::compare::state::CompareState;
 use crate::tools::compare::view::ChangeDraftView;
+use crate::tools::settings::state::SettingsState;
 use playback::clock;
 use raft::{Guarantee, Rule, RuleSet, Term};
 use scenario::{Change, GlossaryTerm, corpus, rows, text};
 use sim::{RuleCount, Setting, SettingValue};
+use view_player::Player;
 use view_player::choice::RuleFilter;
 use view_player::words::Language;
 
@@ -93,22 +95,22 @@ impl RulesView {
         explained(&self.query, language)
     }
 
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let language = lab.player.language;
-        let list = &lab.settings.rules;
-        let off = lab.player.timeline().world().settings().raft.off;
+    pub(crate) fn of(state: &SettingsState, player: &Player, compare: &CompareState) -> Self {
+        let language = player.language;
+        let list = &state.rules;
+        let off = player.timeline().world().settings().raft.off;
         let of_raft = || Rule::ALL.iter().copied().filter(|rule| rule.section().contains('§'));
         let mut chapters: Vec<ChapterView> = Vec::new();
-        for rule in of_raft().filter(|rule| !rule.can_be_off() && is_listed(lab, *rule)) {
+        for rule in of_raft().filter(|rule| !rule.can_be_off() && is_listed(state, player, *rule)) {
             let section = chapter_of(rule);
             let at = chapters.iter().position(|chapter| chapter.section == section);
             let at = at.unwrap_or_else(|| {
-                chapters.push(chapter(lab, section));
+                chapters.push(chapter(state, player, section));
                 chapters.len() - 1
             });
             let Some(chapter) = chapters.get_mut(at) else { continue };
             if chapter.is_open {
-                chapter.rules.push(row(lab, rule, off));
+                chapter.rules.push(row(player, compare, rule, off));
             }
         }
         sim::sort_by_key(&mut chapters, |chapter| order(chapter.section));
@@ -122,9 +124,9 @@ impl RulesView {
             ),
             filter: list.filter,
             query: list.query.clone(),
-            subjects: subjects(lab, off),
+            subjects: subjects(state, player, compare, off),
             chapters,
-            runs: runs(lab),
+            runs: runs(state, player),
             off: if count > 0 {
                 let label = text!(language, "rules-off", count = count);
                 Some((label, Setting::rules(), SettingValue::Rules(RuleSet::NONE)))
@@ -136,14 +138,19 @@ impl RulesView {
 }
 
 /// The subjects that have a listed mistake.
-fn subjects(lab: &Lab, off: RuleSet) -> Vec<SubjectView> {
-    let language = lab.player.language;
+fn subjects(
+    state: &SettingsState,
+    player: &Player,
+    compare: &CompareState,
+    off: RuleSet,
+) -> Vec<SubjectView> {
+    let language = player.language;
     let mut subjects = Vec::new();
     for subject in &corpus::SUBJECTS {
         let mut mistakes = Vec::new();
-        for rule in subject.rules().filter(|rule| is_listed(lab, *rule)) {
-            let is_open = lab.settings.rules.is_open(rule.id()) || off.contains(rule);
-            let row = if is_open { Some(row(lab, rule, off)) } else { None };
+        for rule in subject.rules().filter(|rule| is_listed(state, player, *rule)) {
+            let is_open = state.rules.is_open(rule.id()) || off.contains(rule);
+            let row = if is_open { Some(row(player, compare, rule, off)) } else { None };
             let behaviour = language.part(rows!("off"), rule.id(), 0);
             mistakes.push(MistakeView { rule, behaviour, row });
         }
@@ -173,9 +180,9 @@ pub type Runs = (&'static str, &'static str, Vec<(&'static str, &'static str)>);
 
 /// The runs that show the limits of Raft and the effect of settings. They are no rules, so a search
 /// omits them.
-fn runs(lab: &Lab) -> Vec<Runs> {
-    let list = &lab.settings.rules;
-    let language = lab.player.language;
+fn runs(state: &SettingsState, player: &Player) -> Vec<Runs> {
+    let list = &state.rules;
+    let language = player.language;
     if list.filter != RuleFilter::All || list.has_query() {
         return Vec::new();
     }
@@ -198,9 +205,9 @@ fn runs(lab: &Lab) -> Vec<Runs> {
 }
 
 /// True if the rule matches the filter and the search.
-fn is_listed(lab: &Lab, rule: Rule) -> bool {
-    let list = &lab.settings.rules;
-    let RuleCount { count, skipped: missed, .. } = lab.player.timeline().world().rule_count(rule);
+fn is_listed(state: &SettingsState, player: &Player, rule: Rule) -> bool {
+    let list = &state.rules;
+    let RuleCount { count, skipped: missed, .. } = player.timeline().world().rule_count(rule);
     let is_kind = match list.filter {
         RuleFilter::All => true,
         RuleFilter::Fired => 0 < count + missed,
@@ -208,8 +215,8 @@ fn is_listed(lab: &Lab, rule: Rule) -> bool {
     if !is_kind || !list.has_query() {
         return is_kind;
     }
-    let describe = |kind| lab.player.language.find(kind, rule.id(), "").unwrap_or_default();
-    let keeps = protection_name(lab.player.language, rule);
+    let describe = |kind| player.language.find(kind, rule.id(), "").unwrap_or_default();
+    let keeps = protection_name(player.language, rule);
     let texts = [
         rule.sentence(),
         rule.id(),
@@ -232,10 +239,10 @@ fn protection_name(language: Language, rule: Rule) -> &'static str {
     if rule.can_be_off() { language.part(rows!("protection"), rule.id(), 0) } else { "" }
 }
 
-fn chapter(lab: &Lab, section: &'static str) -> ChapterView {
-    let list = &lab.settings.rules;
-    let language = lab.player.language;
-    let world = lab.player.timeline().world();
+fn chapter(state: &SettingsState, player: &Player, section: &'static str) -> ChapterView {
+    let list = &state.rules;
+    let language = player.language;
+    let world = player.timeline().world();
     let rules =
         Rule::ALL.iter().copied().filter(|rule| !rule.can_be_off() && chapter_of(*rule) == section);
     let fired: u32 = rules.clone().map(|rule| world.fired(rule)).sum();
@@ -255,9 +262,9 @@ fn chapter(lab: &Lab, section: &'static str) -> ChapterView {
     }
 }
 
-fn row(lab: &Lab, rule: Rule, off: RuleSet) -> RuleRow {
-    let language = lab.player.language;
-    let world = lab.player.timeline().world();
+fn row(player: &Player, compare: &CompareState, rule: Rule, off: RuleSet) -> RuleRow {
+    let language = player.language;
+    let world = player.timeline().world();
     let RuleCount { count, skipped: missed, last: (record, time, server) } =
         *world.rule_count(rule);
     let is_off = off.contains(rule);
@@ -283,11 +290,11 @@ fn row(lab: &Lab, rule: Rule, off: RuleSet) -> RuleRow {
     };
 
     // The other rules stay as they are, even if the run switches them.
-    let disabled = lab.player.timeline().branch().script().disabled_rules(None);
+    let disabled = player.timeline().branch().script().disabled_rules(None);
     let compared =
         if disabled.contains(rule) { disabled.without(rule) } else { disabled.with(rule) };
     let change = switch.map(|(setting, _)| Change::Setting(setting, SettingValue::Rules(compared)));
-    let open = lab.compare.draft.as_ref().map(|open| open.change);
+    let open = compare.draft.as_ref().map(|open| open.change);
     RuleRow {
         rule,
         protection: protection_name(language, rule),
@@ -298,7 +305,7 @@ fn row(lab: &Lab, rule: Rule, off: RuleSet) -> RuleRow {
         change,
         is_off,
         draft: if open.is_some() && open == change {
-            ChangeDraftView::of(&lab.compare, &lab.player.playback, lab.player.language)
+            ChangeDraftView::of(compare, &player.playback, player.language)
         } else {
             None
         },
@@ -348,6 +355,7 @@ fn order(section: &str) -> (bool, u32, u32) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::state::lab::Lab;
     use view_player::choice::Theme;
 
     #[test]
@@ -369,7 +377,7 @@ mod tests {
         let mut lab = Lab::open("", "", Language::ENGLISH, Theme::System);
         // Every section has this sign, and a search unfolds what it finds.
         lab.settings.rules.query = "§".to_owned();
-        let view = RulesView::of(&lab);
+        let view = RulesView::of(&lab.settings, &lab.player, &lab.compare);
 
         let mistakes = view.subjects.iter().flat_map(|it| &it.mistakes);
         let mut listed: Vec<_> = mistakes.map(|it| (it.row.as_ref().unwrap().rule, true)).collect();
@@ -386,11 +394,17 @@ mod tests {
     fn a_rule_is_found_by_what_happens_without_it() {
         let mut lab = Lab::open("", "", Language::ENGLISH, Theme::System);
         lab.settings.rules.query = "older last term".to_owned();
-        let found: Vec<Rule> =
-            Rule::ALL.iter().copied().filter(|rule| is_listed(&lab, *rule)).collect();
+        let found: Vec<Rule> = Rule::ALL
+            .iter()
+            .copied()
+            .filter(|rule| is_listed(&lab.settings, &lab.player, *rule))
+            .collect();
         assert_eq!(found, [Rule::LogNotUpToDate]);
         lab.settings.rules.query = "counting replicas".to_owned();
-        assert!(is_listed(&lab, Rule::OldTermNotCounted), "as the lessons say it");
+        assert!(
+            is_listed(&lab.settings, &lab.player, Rule::OldTermNotCounted),
+            "as the lessons say it"
+        );
     }
 
     #[test]
@@ -406,7 +420,8 @@ mod tests {
         ] {
             let mut lab = Lab::open("", "", language, Theme::System);
             lab.settings.rules.query = query.to_owned();
-            let listed = Rule::ALL.iter().filter(|rule| is_listed(&lab, **rule));
+            let listed =
+                Rule::ALL.iter().filter(|rule| is_listed(&lab.settings, &lab.player, **rule));
             let found: Vec<&str> = listed.map(|rule| rule.id()).collect();
             assert!(found.contains(&expected) && found.len() < 15, "{query}: {found:?}");
         }

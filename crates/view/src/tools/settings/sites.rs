@@ -1,8 +1,9 @@
 //! The sites of the next run: layouts to start from, and a field for each name, size and round trip.
 
 use super::state::{SiteField, SitesMsg};
-use crate::state::lab::Lab;
+use crate::tools::settings::state::SettingsState;
 use raft::NodeSet;
+use view_player::Player;
 
 use scenario::{Language, Line, Profile, key, rows, text};
 use sim::{Duration, Setting, Site, Sites};
@@ -68,12 +69,12 @@ fn sizes(sites: &Sites) -> Vec<(&str, u8)> {
     sites.iter().map(|site| (site.name(), site.servers().len() as u8)).collect()
 }
 
-fn planned(lab: &Lab) -> Sites {
-    lab.settings.sites.unwrap_or(lab.player.timeline().world().settings().sites)
+fn planned(state: &SettingsState, player: &Player) -> Sites {
+    state.sites.unwrap_or(player.timeline().world().settings().sites)
 }
 
-pub(super) fn update(lab: &mut Lab, msg: SitesMsg) {
-    let old = planned(lab);
+pub(crate) fn update(state: &mut SettingsState, player: &Player, msg: SitesMsg) {
+    let old = planned(state, player);
     let new = match &msg {
         SitesMsg::Layout(position) => LAYOUTS.get(*position).map(Layout::sites),
         SitesMsg::Add => with_another(&old),
@@ -81,28 +82,27 @@ pub(super) fn update(lab: &mut Lab, msg: SitesMsg) {
         SitesMsg::Type(field, text) => with_value(&old, *field, text.trim()),
     };
 
-    lab.settings.invalid_sites.retain(|(field, _)| match &msg {
+    state.invalid_sites.retain(|(field, _)| match &msg {
         SitesMsg::Type(typed, _) => field != typed,
         SitesMsg::Add => true,
         SitesMsg::Layout(_) | SitesMsg::Remove(_) => false,
     });
     if let Some(new) = new {
-        plan(lab, new);
+        plan(state, player, new);
     } else if let SitesMsg::Type(field, text) = msg {
-        lab.settings.invalid_sites.push((field, text));
+        state.invalid_sites.push((field, text));
     }
 
     // Names can be valid only together, as when two sites swap theirs.
-    if let Some(renamed) = with_names(&planned(lab), &lab.settings.invalid_sites) {
-        lab.settings.invalid_sites.retain(|(field, _)| !matches!(field, SiteField::Name(_)));
-        plan(lab, renamed);
+    if let Some(renamed) = with_names(&planned(state, player), &state.invalid_sites) {
+        state.invalid_sites.retain(|(field, _)| !matches!(field, SiteField::Name(_)));
+        plan(state, player, renamed);
     }
 }
 
-fn plan(lab: &mut Lab, sites: Sites) {
-    lab.settings.sites =
-        Some(sites).filter(|it| *it != lab.player.timeline().world().settings().sites);
-    lab.settings.planned.retain(|(setting, _)| sites.is_empty() || setting.name != "servers");
+fn plan(state: &mut SettingsState, player: &Player, sites: Sites) {
+    state.sites = Some(sites).filter(|it| *it != player.timeline().world().settings().sites);
+    state.planned.retain(|(setting, _)| sites.is_empty() || setting.name != "servers");
 }
 
 /// The sites with all names among these typed values, if that is valid.
@@ -186,12 +186,12 @@ pub struct SitesView {
 }
 
 impl SitesView {
-    pub(super) fn of(lab: &Lab) -> Self {
-        let language = lab.player.language;
-        let sites = planned(lab);
+    pub(crate) fn of(state: &SettingsState, player: &Player) -> Self {
+        let language = player.language;
+        let sites = planned(state, player);
         let all: Vec<&Site> = sites.iter().collect();
         let input = |field, label, value| {
-            let invalid = lab.settings.invalid_sites.iter().find(|(which, _)| *which == field);
+            let invalid = state.invalid_sites.iter().find(|(which, _)| *which == field);
             let text = invalid.map_or(value, |(_, typed)| typed.clone());
             SiteInput { field, label, text, error: invalid.map(|_| allowed(field, language)) }
         };
@@ -215,7 +215,7 @@ impl SitesView {
             sites: rows,
             round_trips: round_trips.collect(),
             can_add: with_another(&sites).is_some(),
-            warning: warning(lab, &sites),
+            warning: warning(player, &sites),
         }
     }
 }
@@ -231,15 +231,15 @@ fn allowed(field: SiteField, language: Language) -> String {
 }
 
 /// Real distances need real timeouts, which are an order of magnitude longer (§5.6).
-fn warning(lab: &Lab, sites: &Sites) -> Option<String> {
-    let settings = lab.player.timeline().world().settings();
+fn warning(player: &Player, sites: &Sites) -> Option<String> {
+    let settings = player.timeline().world().settings();
     if sites.is_empty() {
         return None;
     }
     if let Some(profile) = Profile::scaled_in(settings) {
-        let name = lab.player.language.part(rows!("profile"), profile.real().id, 0);
+        let name = player.language.part(rows!("profile"), profile.real().id, 0);
         return Some(text!(
-            lab.player.language,
+            player.language,
             "compare-scaled",
             profile = name,
             slower = profile.time_scale
@@ -248,5 +248,5 @@ fn warning(lab: &Lab, sites: &Sites) -> Option<String> {
 
     let round_trip = sites.longest_round_trip();
     let is_short = settings.election_timeout.min.0 < 5 * round_trip.0;
-    is_short.then(|| text!(lab.player.language, "site-short-timeout", time = round_trip))
+    is_short.then(|| text!(player.language, "site-short-timeout", time = round_trip))
 }

@@ -1,9 +1,11 @@
 //! Changing settings, links and random faults, and opening the example runs.
 
 use super::network::{link_setting_rows, random_faults, selected_link};
+use super::state::{RuleList, SettingsMsg};
 use super::typed::read_value;
-use crate::state::lab::Lab;
-use crate::state::work::Edit;
+use crate::state::msg::Msg;
+use crate::state::request::Request;
+use crate::tools::settings::state::SettingsState;
 use playback::OpenRequest;
 use raft::NodeId;
 use scenario::{Claim, text};
@@ -12,23 +14,67 @@ use sim::{
     Script, Setting, SettingAction, SettingValue, Settings, Sites, Time,
 };
 use view_player::choice::Tool;
-use view_player::{BEFORE_VIOLATION, Notice, Selection};
+use view_player::{BEFORE_VIOLATION, Player, Selection};
 
 /// The time before the first action at which a run is shown.
 const BEFORE_AN_ACTION: Time = Time::ms(100);
 
+pub(crate) fn handle(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    msg: SettingsMsg,
+) {
+    match msg {
+        SettingsMsg::Set(setting, value) => set(state, player, requests, setting, value),
+        SettingsMsg::Type(setting, typed) => type_setting(state, player, requests, setting, typed),
+        SettingsMsg::SelectLink(from, to) => select_link(state, player, requests, from, to),
+        SettingsMsg::SetLinkSetting(links, setting, typed) => {
+            set_link_setting(state, requests, links, setting, typed)
+        }
+        SettingsMsg::CopyLinkSettings(links) => copy_link_settings(state, player, requests, links),
+        SettingsMsg::ApplyProfile(profile) => {
+            let settings = *player.timeline().world().settings();
+            for (setting, value) in profile.changes_from(&settings) {
+                requests.push(Request::Send(Msg::Settings(SettingsMsg::Set(setting, value))));
+            }
+        }
+        SettingsMsg::FilterRules(listed) => state.rules.filter = listed,
+        SettingsMsg::SearchRules(words) => state.rules.query = words,
+        SettingsMsg::ShowRule(rule) => {
+            state.rules = RuleList { query: rule.id().to_owned(), ..RuleList::default() };
+            requests.push(Request::ShowTool(Tool::Rules));
+        }
+        SettingsMsg::ToggleRules(name) => state.rules.toggle(name),
+        SettingsMsg::RunWithout(rule) => show_run(requests, scenario::corpus::run_without(rule)),
+        SettingsMsg::RunNamed(name) => show_run(requests, scenario::corpus::named(name)),
+        SettingsMsg::SetRandomFaults(faults) => set_random_faults(state, player, requests, faults),
+        SettingsMsg::SetFaultInterval(typed) => {
+            type_fault_interval(state, player, requests, &typed)
+        }
+        SettingsMsg::SetSeed(seed) => plan_seed(state, player, seed),
+        SettingsMsg::TypeSeed(typed) => type_seed(state, player, typed),
+        SettingsMsg::ResetAll => {
+            discard(state);
+            requests.push(Request::ResetSettings);
+        }
+        SettingsMsg::Discard => discard(state),
+        SettingsMsg::Start => start_run(state, player, requests),
+    }
+}
+
 /// The script of the next run: the current settings with the planned changes.
-pub(super) fn next_run(lab: &Lab) -> Script {
-    let mut settings = *lab.player.timeline().world().settings();
+pub(super) fn next_run(state: &SettingsState, player: &Player) -> Script {
+    let mut settings = *player.timeline().world().settings();
     settings.revision = Settings::REVISION;
-    for (setting, value) in &lab.settings.planned {
+    for (setting, value) in &state.planned {
         setting.set(&mut settings, *value);
     }
-    if let Some(sites) = lab.settings.sites {
+    if let Some(sites) = state.sites {
         place_in_sites(&mut settings, sites);
     }
 
-    let seed = lab.settings.seed.unwrap_or(lab.player.timeline().branch().script().seed);
+    let seed = state.seed.unwrap_or(player.timeline().branch().script().seed);
     Script { settings, seed, actions: Vec::new() }
 }
 
@@ -48,21 +94,29 @@ fn place_in_sites(settings: &mut Settings, sites: Sites) {
     }
 }
 
-pub(super) fn set(lab: &mut Lab, setting: &'static Setting, value: SettingValue) {
-    lab.settings.invalid.take_if(|(invalid, _)| invalid.is_some());
-    if setting.name == "servers" && !next_run(lab).settings.sites.is_empty() {
-        let why = text!(lab.player.language, "hint-sites-decide");
-        return lab.player.notices.show(Notice::Refused(why.to_owned()));
+fn set(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    setting: &'static Setting,
+    value: SettingValue,
+) {
+    state.invalid.take_if(|(invalid, _)| invalid.is_some());
+    if setting.name == "servers" && !next_run(state, player).settings.sites.is_empty() {
+        let why = text!(player.language, "hint-sites-decide");
+        return requests.push(Request::refuse(why));
     }
 
-    let is_so = setting.get(lab.player.timeline().world().settings()) == value;
+    let is_so = setting.get(player.timeline().world().settings()) == value;
     match setting.mutability {
         Mutability::Live if is_so => {}
-        Mutability::Live => lab.player.act(SettingAction::Set((setting, value))),
+        Mutability::Live => {
+            requests.push(Request::Act(SettingAction::Set((setting, value)).into()))
+        }
         Mutability::NewRun => {
-            lab.settings.planned.retain(|(other, _)| *other != setting);
+            state.planned.retain(|(other, _)| *other != setting);
             if !is_so {
-                lab.settings.planned.push((setting, value));
+                state.planned.push((setting, value));
             }
         }
     }
@@ -70,135 +124,143 @@ pub(super) fn set(lab: &mut Lab, setting: &'static Setting, value: SettingValue)
 
 /// Changes a setting to a typed value. An invalid text stays visible, and the setting stays as
 /// it is.
-pub(super) fn type_setting(lab: &mut Lab, setting: &'static Setting, typed: String) {
+fn type_setting(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    setting: &'static Setting,
+    typed: String,
+) {
     match read_value(setting, &typed) {
-        Some(value) => set(lab, setting, value),
-        None => lab.settings.invalid = Some((Some(setting), typed)),
+        Some(value) => set(state, player, requests, setting, value),
+        None => state.invalid = Some((Some(setting), typed)),
     }
 }
 
-pub(super) fn select_link(lab: &mut Lab, from: NodeId, to: NodeId) {
-    lab.settings.invalid = None;
-    if lab.settings.link == Some((from, to)) {
+fn select_link(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    from: NodeId,
+    to: NodeId,
+) {
+    state.invalid = None;
+    if state.link == Some((from, to)) {
         let links = LinkSelector::one(from, to);
-        let is_cut = lab.player.timeline().world().is_cut(from, to);
-        lab.player.act(if is_cut { LinkAction::Restore(links) } else { LinkAction::Cut(links) });
+        let is_cut = player.timeline().world().is_cut(from, to);
+        let action = if is_cut { LinkAction::Restore(links) } else { LinkAction::Cut(links) };
+        requests.push(Request::Act(action.into()));
     }
-    lab.settings.link = Some((from, to));
-    lab.drawer.tool = Some(Tool::Network);
-    lab.player.selected.select(Selection::Link(from.min(to), from.max(to)));
+    state.link = Some((from, to));
+    requests.push(Request::ShowTool(Tool::Network));
+    requests.push(Request::Select(Selection::Link(from.min(to), from.max(to))));
 }
 
 /// Changes a property of links to a typed value. An invalid text stays visible, and the links
 /// stay as they are.
-pub(super) fn set_link_setting(
-    lab: &mut Lab,
+fn set_link_setting(
+    state: &mut SettingsState,
+    requests: &mut Vec<Request>,
     links: LinkSelector,
     setting: &'static Setting,
     typed: String,
 ) {
     match read_value(setting, &typed) {
         Some(value) => {
-            lab.settings.invalid = None;
+            state.invalid = None;
             let action = LinkAction::Configure(links, (setting, value));
-            // A value that is set already needs no action.
-            if lab.player.timeline().world().allows(&action.clone().into()).is_ok() {
-                lab.player.act(action);
-            }
+            requests.push(Request::ActIfAllowed(action.into()));
         }
-        None => lab.settings.invalid = Some((Some(setting), typed)),
+        None => state.invalid = Some((Some(setting), typed)),
     }
 }
 
 /// Sets these links like the selected one, including whether it is cut.
-pub(super) fn copy_link_settings(lab: &mut Lab, links: LinkSelector) {
-    let Some((from, to)) = selected_link(lab) else { return };
-    let world = lab.player.timeline().world();
+fn copy_link_settings(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    links: LinkSelector,
+) {
+    let Some((from, to)) = selected_link(state, player) else { return };
+    let world = player.timeline().world();
     let settings = Settings { link: *world.link(from, to), ..*world.settings() };
     let cut = if world.is_cut(from, to) { LinkAction::Cut } else { LinkAction::Restore };
     let turns = link_setting_rows()
         .map(|setting| LinkAction::Configure(links, (setting, setting.get(&settings))));
     for action in turns.chain([cut(links)]) {
-        if lab.player.timeline().world().allows(&action.clone().into()).is_ok() {
-            lab.player.act(action);
-        }
+        requests.push(Request::ActIfAllowed(action.into()));
     }
 }
 
-pub(super) fn set_random_faults(lab: &mut Lab, faults: RandomFaults) {
-    lab.settings.faults = Some(faults);
-    if lab.player.timeline().world().random_faults().0.is_some() {
-        lab.player.act(RandomFaultsAction::Start(faults.interval, faults.kinds));
+fn set_random_faults(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    faults: RandomFaults,
+) {
+    state.faults = Some(faults);
+    if player.timeline().world().random_faults().0.is_some() {
+        requests
+            .push(Request::Act(RandomFaultsAction::Start(faults.interval, faults.kinds).into()));
     }
 }
 
 /// Changes the time between random faults. An invalid text gets a notice.
-pub(super) fn type_fault_interval(lab: &mut Lab, typed: &str) {
+fn type_fault_interval(
+    state: &mut SettingsState,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    typed: &str,
+) {
     let every = scenario::duration(typed.trim())
         .or_else(|| scenario::duration(&format!("{}ms", typed.trim())));
     let Some(every) = every.filter(|every| *every > Duration::ZERO) else {
-        let why = text!(lab.player.language, "interval-invalid", text = typed);
-        return lab.player.notices.show(Notice::Refused(why));
+        let why = text!(player.language, "interval-invalid", text = typed);
+        return requests.push(Request::refuse(why));
     };
 
-    let operation = random_faults(lab);
-    set_random_faults(lab, RandomFaults { interval: every, ..operation });
+    let operation = random_faults(state, player);
+    set_random_faults(state, player, requests, RandomFaults { interval: every, ..operation });
 }
 
-pub(super) fn plan_seed(lab: &mut Lab, seed: u64) {
-    lab.settings.invalid = None;
-    let is_so = lab.player.timeline().branch().script().seed == seed;
-    lab.settings.seed = (!is_so).then_some(seed);
+fn plan_seed(state: &mut SettingsState, player: &Player, seed: u64) {
+    state.invalid = None;
+    let is_so = player.timeline().branch().script().seed == seed;
+    state.seed = (!is_so).then_some(seed);
 }
 
-pub(super) fn type_seed(lab: &mut Lab, typed: String) {
+fn type_seed(state: &mut SettingsState, player: &Player, typed: String) {
     match typed.trim().parse() {
-        Ok(seed) => plan_seed(lab, seed),
-        Err(_) => lab.settings.invalid = Some((None, typed)),
+        Ok(seed) => plan_seed(state, player, seed),
+        Err(_) => state.invalid = Some((None, typed)),
     }
 }
 
-/// Resets every setting that can change now, and discards planned changes.
-pub(super) fn reset_settings(lab: &mut Lab) {
-    discard(lab);
-    let unusual = |settings: &Settings| {
-        let mut rows = Setting::ALL.iter().filter(|row| row.mutability == Mutability::Live);
-        rows.find(|row| !row.is_default(settings))
-    };
-    while let Some(setting) = unusual(lab.player.timeline().world().settings()) {
-        let before = *lab.player.timeline().world().settings();
-        set(lab, setting, setting.default_value(&before));
-        if before == *lab.player.timeline().world().settings() {
-            return;
-        }
-    }
+fn discard(state: &mut SettingsState) {
+    state.planned = Vec::new();
+    state.sites = None;
+    state.invalid_sites = Vec::new();
+    state.seed = None;
+    state.invalid = None;
 }
 
-pub(super) fn discard(lab: &mut Lab) {
-    lab.settings.planned = Vec::new();
-    lab.settings.sites = None;
-    lab.settings.invalid_sites = Vec::new();
-    lab.settings.seed = None;
-    lab.settings.invalid = None;
-}
-
-pub(super) fn start_run(lab: &mut Lab) {
-    if let Some((_, typed)) = lab.settings.invalid_sites.first() {
-        let why = text!(lab.player.language, "site-invalid", text = typed);
-        return lab.player.notices.show(Notice::Refused(why));
+fn start_run(state: &mut SettingsState, player: &Player, requests: &mut Vec<Request>) {
+    if let Some((_, typed)) = state.invalid_sites.first() {
+        let why = text!(player.language, "site-invalid", text = typed);
+        return requests.push(Request::refuse(why));
     }
 
-    if let Some((_, typed)) = &lab.settings.invalid {
-        let why = text!(lab.player.language, "setting-invalid", text = typed);
-        return lab.player.notices.show(Notice::Refused(why));
+    if let Some((_, typed)) = &state.invalid {
+        let why = text!(player.language, "setting-invalid", text = typed);
+        return requests.push(Request::refuse(why));
     }
 
-    let script = next_run(lab);
-    lab.replace_script(script);
+    requests.push(Request::PlayScript(next_run(state, player)));
 }
 
 /// Opens this run shortly before something is done in it.
-pub(super) fn show_run(lab: &mut Lab, text: Option<&str>) {
+fn show_run(requests: &mut Vec<Request>, text: Option<&str>) {
     let Some(scenario) = text.and_then(scenario::corpus::parse) else { return };
     let breaks = scenario.expectations.iter().find_map(|expect| match expect.claim {
         Claim::Violates(at, _) => Some(at.since(BEFORE_VIOLATION)),
@@ -206,11 +268,8 @@ pub(super) fn show_run(lab: &mut Lab, text: Option<&str>) {
     });
     let actions = scenario.script.actions.first().map(|timed| timed.at.since(BEFORE_AN_ACTION));
     let begin = breaks.into_iter().chain(actions).min().unwrap_or_default();
-    let rules = core::mem::take(&mut lab.settings.rules);
-    lab.open_run(OpenRequest::scenario(scenario));
-    lab.work.edit = Edit::Open;
-    lab.player.playback.seek_at_once(Time::ZERO + begin);
+
+    requests.push(Request::OpenCounterexample(OpenRequest::scenario(scenario), Time::ZERO + begin));
     // The explanation of the violated property stands in the place of the drawer.
-    lab.settings.rules = rules;
-    lab.drawer.tool = None;
+    requests.push(Request::CloseDrawer);
 }

@@ -1,10 +1,12 @@
 //! The settings tool, generated from the rows of settings.
 
-use crate::state::lab::Lab;
+use crate::tools::compare::state::CompareState;
 use crate::tools::compare::view::{ChangeDraftView, compared_script, other_value};
+use crate::tools::settings::state::SettingsState;
 use crate::tools::settings::update::next_run;
 use scenario::{Change, Profile, print_value, rows, text};
 use sim::{Bounds, Duration, DurationRange, Mutability, Section, Setting, SettingValue, Settings};
+use view_player::Player;
 use view_player::user_code::is_reference_only;
 
 /// The settings.
@@ -82,44 +84,51 @@ impl SettingsView {
             .any(is_reference_only)
     }
 
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let settings = next_run(lab).settings;
+    pub(crate) fn of(state: &SettingsState, player: &Player, compare: &CompareState) -> Self {
+        let settings = next_run(state, player).settings;
         let profile =
             Profile::of(&settings).filter(|it| it.successor.is_none() || it.time_scale > 1);
         let group = |section: &Section| {
             let rows = Setting::ALL.iter().filter(|row| row.section == *section);
             // A new run always has the newest revision.
             let rows = rows.filter(|row| row.name != "revision");
-            let rows = rows.filter(|row| lab.player.code().is_none() || !is_reference_only(row));
+            let rows = rows.filter(|row| player.code().is_none() || !is_reference_only(row));
             let rows = rows.filter(|row| row.name != "servers" || settings.sites.is_empty());
-            let mut rows: Vec<RowView> = rows.map(|row| view(lab, row, &settings)).collect();
+            let mut rows: Vec<RowView> =
+                rows.map(|row| view(state, player, compare, row, &settings)).collect();
             if *section == Section::Cluster {
-                rows.push(seed(lab));
+                rows.push(seed(state, player));
             }
-            GroupView { name: lab.player.language.part(rows!("section"), section.id(), 0), rows }
+            GroupView { name: player.language.part(rows!("section"), section.id(), 0), rows }
         };
         let changed = Setting::ALL.iter().filter(|row| !row.is_default(&settings)).count();
         Self {
             profile,
             groups: SECTIONS.iter().map(group).filter(|it| !it.rows.is_empty()).collect(),
-            pending: pending_changes(lab),
-            changed: (0 < changed).then(|| text!(lab.player.language, "changed", count = changed)),
+            pending: pending_changes(state, player),
+            changed: (0 < changed).then(|| text!(player.language, "changed", count = changed)),
         }
     }
 }
 
-fn view(lab: &Lab, setting: &'static Setting, settings: &Settings) -> RowView {
-    let language = lab.player.language;
+fn view(
+    state: &SettingsState,
+    player: &Player,
+    compare: &CompareState,
+    setting: &'static Setting,
+    settings: &Settings,
+) -> RowView {
+    let language = player.language;
     let id = setting.id();
     let value = setting.get(settings);
-    let wrong = lab.settings.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
+    let wrong = state.invalid.as_ref().filter(|(which, _)| *which == Some(setting));
     // Values for a new run are compared with this one, all others with the usual ones.
     let now = match setting.mutability {
         Mutability::Live => value,
-        Mutability::NewRun => setting.get(lab.player.timeline().world().settings()),
+        Mutability::NewRun => setting.get(player.timeline().world().settings()),
     };
     let was = if now == value { setting.default_value(settings) } else { now };
-    let chosen = lab.compare.draft.as_ref().and_then(|open| open.change.setting());
+    let chosen = compare.draft.as_ref().and_then(|open| open.change.setting());
     RowView {
         setting: Some(setting),
         name: language.part(rows!("setting"), &id, 0),
@@ -132,24 +141,21 @@ fn view(lab: &Lab, setting: &'static Setting, settings: &Settings) -> RowView {
         previous: (was != value && setting.bounds != Bounds::Rules)
             .then(|| (was, text!(language, "was", value = print_value(was)))),
         needs_new_run: setting.mutability == Mutability::NewRun,
-        hint: hint(lab, setting, settings),
-        comparable_change: Some(other_value(
-            setting,
-            compared_script(&lab.compare, &lab.player.playback),
-        )),
+        hint: hint(player, setting, settings),
+        comparable_change: Some(other_value(setting, compared_script(compare, &player.playback))),
         draft: if chosen == Some(setting) {
-            ChangeDraftView::of(&lab.compare, &lab.player.playback, lab.player.language)
+            ChangeDraftView::of(compare, &player.playback, player.language)
         } else {
             None
         },
     }
 }
 
-fn seed(lab: &Lab) -> RowView {
-    let language = lab.player.language;
-    let now = lab.player.timeline().branch().script().seed;
-    let seed = lab.settings.seed.unwrap_or(now);
-    let wrong = lab.settings.invalid.as_ref().filter(|(which, _)| which.is_none());
+fn seed(state: &SettingsState, player: &Player) -> RowView {
+    let language = player.language;
+    let now = player.timeline().branch().script().seed;
+    let seed = state.seed.unwrap_or(now);
+    let wrong = state.invalid.as_ref().filter(|(which, _)| which.is_none());
     RowView {
         setting: None,
         name: language.part(rows!("setting"), "seed", 0),
@@ -167,31 +173,31 @@ fn seed(lab: &Lab) -> RowView {
     }
 }
 
-fn pending_changes(lab: &Lab) -> Vec<String> {
-    let language = lab.player.language;
-    let now = lab.player.timeline().world().settings();
-    let planned = lab.settings.planned.iter().map(|(setting, value)| {
+fn pending_changes(state: &SettingsState, player: &Player) -> Vec<String> {
+    let language = player.language;
+    let now = player.timeline().world().settings();
+    let planned = state.planned.iter().map(|(setting, value)| {
         let name = language.part(rows!("setting"), &setting.id(), 0);
         let (from, to) = (print_value(setting.get(now)), print_value(*value));
         text!(language, "waits", name = name, from = from, to = to)
     });
-    let seed = lab.settings.seed.map(|to| {
+    let seed = state.seed.map(|to| {
         let name = language.part(rows!("setting"), "seed", 0);
         text!(
             language,
             "waits",
             name = name,
-            from = lab.player.timeline().branch().script().seed,
+            from = player.timeline().branch().script().seed,
             to = to
         )
     });
-    let sites = lab.settings.sites.map(|_| text!(language, "waits-sites").to_owned());
+    let sites = state.sites.map(|_| text!(language, "waits-sites").to_owned());
     planned.chain(sites).chain(seed).collect()
 }
 
 /// A fact that the user who changes this setting should know. It forbids nothing.
-fn hint(lab: &Lab, setting: &Setting, settings: &Settings) -> Option<String> {
-    let language = lab.player.language;
+fn hint(player: &Player, setting: &Setting, settings: &Settings) -> Option<String> {
+    let language = player.language;
     let servers = settings.servers;
     match setting.name {
         "servers" if servers.is_multiple_of(2) => {

@@ -22,7 +22,7 @@ impl PageFile {
     /// The page with the log that is shown, if one is.
     #[must_use]
     pub fn of_log(lab: &Lab) -> Option<Self> {
-        let (name, text) = lab.player.playback.log()?.export();
+        let (name, text) = lab.log_player()?.playback.export();
         Some(Self {
             name: format!("{}.html", if name.is_empty() { "raft-log" } else { &name }),
             run: String::new(),

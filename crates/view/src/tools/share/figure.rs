@@ -59,7 +59,7 @@ pub struct SharedFigure {
 }
 
 impl SharedFigure {
-    pub(super) fn of(lab: &Lab) -> Self {
+    pub(crate) fn of(lab: &Lab) -> Self {
         let own_run = own_run(lab);
         let playback = own_run.as_ref().unwrap_or(&lab.player.playback);
         let beginning =

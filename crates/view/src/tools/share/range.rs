@@ -79,7 +79,7 @@ impl RangeView {
 }
 
 /// The last time that a range can reach. The last action may have consequences that were not played yet.
-pub(super) fn last_time(lab: &Lab) -> Time {
+pub(crate) fn last_time(lab: &Lab) -> Time {
     let now = lab.player.exact_moment().time;
     if let Some(last) = lab.share.last_time {
         return last.max(now);

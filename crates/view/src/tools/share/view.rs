@@ -49,7 +49,7 @@ pub struct ShareView {
 }
 
 impl ShareView {
-    pub(super) fn of(lab: &Lab) -> Self {
+    pub(crate) fn of(lab: &Lab) -> Self {
         let has_beginning = lab.editor.is_none()
             && !lab.is_asking()
             && lab.player.playback.first_fragment().is_some();
@@ -94,7 +94,7 @@ impl ShareView {
             } else {
                 None
             },
-            text: lab.text_of(&reaching(lab.scenario(), lab.player.playback.now())),
+            text: lab.scenario.text_of(&reaching(lab.scenario(), lab.player.playback.now())),
             opening_text: opening(lab, figure.kind),
             figure,
             exports,

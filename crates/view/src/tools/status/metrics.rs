@@ -1,13 +1,12 @@
 //! The cluster over time, in small plots: as much of it as the timeline shows, up to now.
 
-use crate::state::lab::Lab;
-use playback::clock::duration_text;
-use playback::clock::moment_of;
+use playback::clock::{duration_text, moment_of};
 use playback::failover::percentile_rank;
 use raft::Term;
 use scenario::text;
 use sim::{Duration, Edge, Flight, MessageKind, Outcome, RequestStatus, RoleKind, Time};
 use std::collections::BinaryHeap;
+use view_player::Player;
 use view_player::geometry::shapes::TERM_COLOURS;
 use view_player::words::Language;
 
@@ -179,9 +178,9 @@ fn round_up(value: u64) -> u64 {
 }
 
 impl MetricsView {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let now = lab.player.timeline().now();
-        let (from, to) = (lab.player.window.from, lab.player.window.to());
+    pub(crate) fn of(player: &Player) -> Self {
+        let now = player.timeline().now();
+        let (from, to) = (player.window.from, player.window.to());
         let bars = Bars::of(from, to, now);
         let end = bars.from + Duration(bars.bar.0.saturating_mul(Bars::MAX + 1));
         let to = to.max(bars.from + bars.bar).min(end);
@@ -191,17 +190,17 @@ impl MetricsView {
             now,
             bar: bars.bar,
             labels: [
-                text!(lab.player.language, "metrics-bar", span = bars.bar),
+                text!(player.language, "metrics-bar", span = bars.bar),
                 moment_of(bars.from, bars.bar),
                 moment_of(to, bars.bar),
             ],
             plots: vec![
-                elections(lab, &bars),
-                messages(lab, &bars, text!(lab.player.language, "metrics-messages"), |_| 1, count),
-                messages(lab, &bars, text!(lab.player.language, "metrics-bytes"), bytes, kilobytes),
-                latency(lab, &bars),
-                throughput(lab, &bars),
-                syncs(lab, &bars),
+                elections(player, &bars),
+                messages(player, &bars, text!(player.language, "metrics-messages"), |_| 1, count),
+                messages(player, &bars, text!(player.language, "metrics-bytes"), bytes, kilobytes),
+                latency(player, &bars),
+                throughput(player, &bars),
+                syncs(player, &bars),
             ],
         }
     }
@@ -242,9 +241,9 @@ fn kilobytes(value: u64) -> String {
     }
 }
 
-fn elections(lab: &Lab, bars: &Bars) -> Plot {
-    let record = lab.player.timeline().record();
-    let changes = lab.player.timeline().branch().history().changes();
+fn elections(player: &Player, bars: &Bars) -> Plot {
+    let record = player.timeline().record();
+    let changes = player.timeline().branch().history().changes();
     let first = changes.partition_point(|change| change.time < bars.from);
     let last = changes.partition_point(|change| change.record <= record);
     let shown = changes.get(first..last).unwrap_or_default();
@@ -263,20 +262,20 @@ fn elections(lab: &Lab, bars: &Bars) -> Plot {
     }
     let won: u64 = layers.iter().skip(1).map(|layer| all(&layer.values)).sum();
     let begun = layers.first().map_or(0, |layer| all(&layer.values));
-    let language = lab.player.language;
+    let language = player.language;
     let total = text!(language, "metrics-elections-all", begun = begun, won = won);
     plot(text!(language, "metrics-elections"), total, layers, count)
 }
 
 fn messages(
-    lab: &Lab,
+    player: &Player,
     bars: &Bars,
     name: &'static str,
     weight: fn(&Flight) -> u64,
     label: fn(u64) -> String,
 ) -> Plot {
-    let history = lab.player.timeline().branch().history();
-    let record = lab.player.timeline().record();
+    let history = player.timeline().branch().history();
+    let record = player.timeline().record();
     let numbers = history.sent_before(bars.from)..usize::MAX;
     let mut values = Series::MESSAGES.map(|_| vec![Some(0); bars.count]);
     for flight in history.sent(numbers).take_while(|flight| flight.record <= record) {
@@ -300,8 +299,8 @@ fn bytes(flight: &Flight) -> u64 {
 }
 
 /// Of the requests that were acknowledged: when, and how long each took.
-fn acknowledged(lab: &Lab, from: Time) -> impl Iterator<Item = (Time, u64)> {
-    let world = lab.player.timeline().world();
+fn acknowledged(player: &Player, from: Time) -> impl Iterator<Item = (Time, u64)> {
+    let world = player.timeline().world();
     let completed = world.completed_from(world.completed_before(from));
     completed.filter_map(|request| match &request.status {
         RequestStatus::Completed {
@@ -324,10 +323,10 @@ fn percentile(values: &[u64], of_hundred: usize) -> Option<u64> {
     values.get(percentile_rank(values.len(), of_hundred)).copied()
 }
 
-fn latency(lab: &Lab, bars: &Bars) -> Plot {
+fn latency(player: &Player, bars: &Bars) -> Plot {
     let mut every: Vec<u64> = Vec::new();
     let mut of_bar: Vec<Vec<u64>> = vec![Vec::new(); bars.count];
-    for (at, took) in acknowledged(lab, bars.from) {
+    for (at, took) in acknowledged(player, bars.from) {
         if let Some(those) = bars.place(at).and_then(|position| of_bar.get_mut(position)) {
             those.push(took);
             every.push(took);
@@ -346,27 +345,27 @@ fn latency(lab: &Lab, bars: &Bars) -> Plot {
         (Some(median), Some(tail)) => format!("{median}/{tail} ms"),
         _ => "–".to_owned(),
     };
-    plot(text!(lab.player.language, "metrics-latency"), total, layers, describe)
+    plot(text!(player.language, "metrics-latency"), total, layers, describe)
 }
 
-fn throughput(lab: &Lab, bars: &Bars) -> Plot {
-    let values = bars.count(acknowledged(lab, bars.from).map(|(at, _)| (at, 1)));
+fn throughput(player: &Player, bars: &Bars) -> Plot {
+    let values = bars.count(acknowledged(player, bars.from).map(|(at, _)| (at, 1)));
     let rate = |count: u64, duration: Duration| {
         let tenths = (u128::from(count) * 10_000_000 / u128::from(duration.0.max(1))) as u64;
         format!("{}.{}/s", tenths / 10, tenths % 10)
     };
-    let total = rate(all(&values), lab.player.timeline().now().since(bars.from));
+    let total = rate(all(&values), player.timeline().now().since(bars.from));
     let layers = vec![Layer { series: Series::Total, values }];
-    plot(text!(lab.player.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
+    plot(text!(player.language, "metrics-throughput"), total, layers, |top| rate(top, bars.bar))
 }
 
-fn syncs(lab: &Lab, bars: &Bars) -> Plot {
-    let history = lab.player.timeline().branch().history();
-    let values = history.syncs(bars.from, lab.player.timeline().record()).map(|at| (at, 1));
+fn syncs(player: &Player, bars: &Bars) -> Plot {
+    let history = player.timeline().branch().history();
+    let values = history.syncs(bars.from, player.timeline().record()).map(|at| (at, 1));
     let values = bars.count(values);
     let total = count(all(&values));
     let layers = vec![Layer { series: Series::Total, values }];
-    plot(text!(lab.player.language, "metrics-syncs"), total, layers, count)
+    plot(text!(player.language, "metrics-syncs"), total, layers, count)
 }
 
 #[cfg(test)]

@@ -1,6 +1,5 @@
 //! A server's full status.
 
-use crate::state::lab::Lab;
 use crate::tools::status::metrics::MetricsView;
 use playback::ServerState;
 use playback::clock::duration_text;
@@ -11,8 +10,8 @@ use scenario::typography::{comma, parenthesized};
 use scenario::{Language, Metric, cost_of_one, described, rows, text};
 use sim::quorum::{VoterCount, is_running, reached_by, servers_where};
 use sim::{Edge, MessageKind, RoleKind, Server, ServerFault, Time, World};
-use view_player::Selection;
 use view_player::panel::{Header, waiting_for};
+use view_player::{Player, Selection};
 
 /// The status of one server.
 #[derive(Clone, Debug, PartialEq)]
@@ -78,9 +77,9 @@ fn costs(world: &World, language: Language) -> Vec<(&'static str, String)> {
 
 impl StatusView {
     /// Of the server that was clicked, or the leader, or the first.
-    pub(crate) fn of(lab: &Lab) -> Option<Self> {
-        let world = lab.player.timeline().world();
-        let chosen = match lab.player.selected.selection {
+    pub(crate) fn of(player: &Player) -> Option<Self> {
+        let world = player.timeline().world();
+        let chosen = match player.selected.selection {
             Some(Selection::Server(id)) => Some(id),
             Some(Selection::Message(_) | Selection::Link(..) | Selection::Site(_)) | None => {
                 world.leader()
@@ -91,15 +90,15 @@ impl StatusView {
         Some(Self {
             servers: world.servers().iter().map(server_status).collect(),
             chosen: node.id(),
-            is_healthy: fault(world, server, lab.player.language).is_none(),
-            facts: facts(lab, server),
-            messages: messages(lab, server),
-            peers: peers(lab, server),
+            is_healthy: fault(world, server, player.language).is_none(),
+            facts: facts(player, server),
+            messages: messages(player, server),
+            peers: peers(player, server),
             entries: entries(server),
             rare: rare(world),
-            costs: costs(world, lab.player.language),
-            metrics: MetricsView::of(lab),
-            engine: Header::of(&lab.player).engine,
+            costs: costs(world, player.language),
+            metrics: MetricsView::of(player),
+            engine: Header::of(player).engine,
         })
     }
 
@@ -208,9 +207,9 @@ fn leader_fault(
     None
 }
 
-fn facts(lab: &Lab, server: &Server) -> Vec<(&'static str, String)> {
-    let language = lab.player.language;
-    let world = lab.player.timeline().world();
+fn facts(player: &Player, server: &Server) -> Vec<(&'static str, String)> {
+    let language = player.language;
+    let world = player.timeline().world();
     let node = server.node();
     let tally = server.stats();
     let id = node.id();
@@ -239,7 +238,7 @@ fn facts(lab: &Lab, server: &Server) -> Vec<(&'static str, String)> {
         ("commitIndex", summary.commit_index.to_string()),
         ("lastApplied", node.last_applied().to_string()),
         (text!(language, "status-log"), summary.last_index.to_string()),
-        (text!(language, "status-heard"), ago(lab, last_contact)),
+        (text!(language, "status-heard"), ago(player, last_contact)),
         (
             text!(language, "status-stood"),
             taken(&[Edge::StartsElection, Edge::NewElection, Edge::WinsPreVote]).to_string(),
@@ -258,28 +257,28 @@ fn facts(lab: &Lab, server: &Server) -> Vec<(&'static str, String)> {
     ]
 }
 
-fn messages(lab: &Lab, server: &Server) -> Vec<(&'static str, u32, u32)> {
+fn messages(player: &Player, server: &Server) -> Vec<(&'static str, u32, u32)> {
     let kinds = MessageKind::ALL.into_iter().map(|kind| {
         let (sent, received) = server.stats().messages(kind);
-        (lab.player.language.part(rows!("message"), kind.id(), 0), sent, received)
+        (player.language.part(rows!("message"), kind.id(), 0), sent, received)
     });
     kinds.filter(|(_, sent, received)| 0 < sent + received).collect()
 }
 
 /// The time since something was heard, as text.
-fn ago(lab: &Lab, last_contact: Option<Time>) -> String {
-    let now = lab.player.timeline().now();
-    let text = |at| text!(lab.player.language, "ago", span = duration_text(now.since(at)));
+fn ago(player: &Player, last_contact: Option<Time>) -> String {
+    let now = player.timeline().now();
+    let text = |at| text!(player.language, "ago", span = duration_text(now.since(at)));
     last_contact.map_or(NONE.to_owned(), text)
 }
 
-fn peers(lab: &Lab, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
+fn peers(player: &Player, server: &Server) -> Vec<(NodeId, u64, u64, String)> {
     let Role::Leader(leader) = server.node().role() else { return Vec::new() };
     if server.role() == RoleKind::Down {
         return Vec::new();
     }
     let peer = |peer: &raft::Progress| {
-        let text = ago(lab, server.stats().last_contact(peer.id));
+        let text = ago(player, server.stats().last_contact(peer.id));
         (peer.id, peer.next_index.0, peer.match_index.0, text)
     };
     leader.peers.iter().map(peer).collect()

@@ -1,7 +1,6 @@
 //! The answers about the edited table.
 
 use super::state::{Analysis, Editor, RowAnswers};
-use crate::state::lab::Lab;
 use crate::tools::find::question::model::Answers;
 use playback::messages::table;
 use playback::messages::table::FailedElection;
@@ -10,31 +9,40 @@ use scenario::{Language, text};
 use sim::Timeline;
 use sim_search::{LogQuestions, Occurrence};
 use std::rc::Rc;
+use view_player::Player;
 
 /// The most entries of a table whose answers are computed before the paint. They take about a millisecond, and a frame
 /// without them would flicker.
 const MAX_ENTRIES_AT_ONCE: usize = 80;
 
 impl Analysis {
-    /// The answers to show now. If the store defers its work, a large table has only those that the last key left true.
-    pub(super) fn shown(lab: &Lab, editor: &Editor) -> Option<Rc<Self>> {
-        match &lab.table_analysis {
-            Some(last) if last.is_for(editor, lab.player.language) => Some(Rc::clone(last)),
-            Some(last) if Self::is_deferred(lab, editor) => {
-                Some(Rc::new(last.interim(editor, lab.player.language)))
+    /// The answers to show now. If the player defers its work, a large table has only those that the last key left true.
+    pub(crate) fn shown(
+        player: &Player,
+        last: Option<&Rc<Analysis>>,
+        editor: &Editor,
+    ) -> Option<Rc<Self>> {
+        match last {
+            Some(last) if last.is_for(editor, player.language) => Some(Rc::clone(last)),
+            Some(last) if Self::is_deferred(player, Some(last), editor) => {
+                Some(Rc::new(last.interim(editor, player.language)))
             }
-            Some(_) | None => Self::of(lab, editor).map(Rc::new),
+            Some(_) | None => Self::of(player, editor).map(Rc::new),
         }
     }
 
     /// True if the answers are outdated, and the new ones wait for the paint.
-    pub(super) fn is_deferred(lab: &Lab, editor: &Editor) -> bool {
-        let Some(last) = &lab.table_analysis else { return false };
+    pub(crate) fn is_deferred(
+        player: &Player,
+        last: Option<&Rc<Analysis>>,
+        editor: &Editor,
+    ) -> bool {
+        let Some(last) = last else { return false };
         let entries: usize = editor.rows().iter().map(|row| row.entries.len()).sum();
-        lab.player.defers_work
+        player.defers_work
             && entries > MAX_ENTRIES_AT_ONCE
             && last.rows.len() == usize::from(editor.servers)
-            && !last.is_for(editor, lab.player.language)
+            && !last.is_for(editor, player.language)
     }
 
     fn is_for(&self, editor: &Editor, language: Language) -> bool {
@@ -67,9 +75,9 @@ impl Analysis {
         interim
     }
 
-    pub(super) fn of(lab: &Lab, editor: &Editor) -> Option<Self> {
-        let language = lab.player.language;
-        let timeline = Timeline::new(lab.edited_script()?);
+    pub(crate) fn of(player: &Player, editor: &Editor) -> Option<Self> {
+        let language = player.language;
+        let timeline = Timeline::new(editor.script(player));
         let question = LogQuestions::of(&timeline).ok()?;
         let logs = &question.logs;
 

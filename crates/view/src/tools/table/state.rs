@@ -15,6 +15,8 @@ pub enum TableMsg {
     Open,
     /// Open it with the run's initial logs.
     OpenInitial,
+    /// Open it with the current logs, and return to this note when it closes.
+    OpenFromNote(Option<usize>),
     /// Close the field for pasting, or else the editor.
     Close,
     /// A key, by its name in the browser.
@@ -50,6 +52,7 @@ impl TableMsg {
         match self {
             Self::Open
             | Self::OpenInitial
+            | Self::OpenFromNote(_)
             | Self::Close
             | Self::Key(..)
             | Self::Select(..)

@@ -1,33 +1,38 @@
 //! Editing the logs, and playing the runs that show an answer.
 
-use crate::state::lab::Lab;
+use crate::state::msg::Msg;
+use crate::state::request::Request;
 use crate::state::work::Edit;
+use crate::tools::find::question::state::SearchMsg;
 use crate::tools::table::state::{Claim, Editor, InputError, PRESETS, TableMsg, note_of};
-use playback::OpenRequest;
 use playback::messages::table;
 use raft::NodeId;
 use scenario::{Pasted, Scenario, read_table, text};
 use sim::{InitialLogs, InitialRow, Timeline};
 use sim_search::{LogQuestions, LossAnswer, Occurrence};
-use view_player::Notice;
+use view_player::choice::Tool;
+use view_player::{Notice, Player};
 
-pub(super) fn edit(lab: &mut Lab, edit: TableMsg) {
+pub(crate) fn edit(
+    state: &mut Option<Box<Editor>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    edit: TableMsg,
+) {
     if let TableMsg::Show(claim) = edit {
-        show_claim(lab, claim);
-    } else if lab.editor.is_some() {
-        edit_table(lab, edit);
+        show_claim(state, player, requests, claim);
+    } else if state.is_some() {
+        edit_table(state, player, requests, edit);
     } else {
         match edit {
-            TableMsg::Open => open_editor(lab),
+            TableMsg::Open => open_editor(state, player, requests, None),
             TableMsg::OpenInitial => {
-                let note = lab.player.playback.lesson().map(|lesson| lesson.note_index);
-                lab.player.seek(sim::Time::ZERO);
-                open_editor(lab);
-                if let Some(editor) = &mut lab.editor {
-                    editor.left_note = note;
-                }
+                let note = player.playback.lesson().map(|lesson| lesson.note_index);
+                requests.push(Request::Seek(sim::Time::ZERO));
+                requests.push(Request::Send(Msg::Table(TableMsg::OpenFromNote(note))));
             }
-            TableMsg::Select(server, index) => ask_about(lab, server, index),
+            TableMsg::OpenFromNote(note) => open_editor(state, player, requests, note),
+            TableMsg::Select(server, index) => ask_about(player, requests, server, index),
             // All others need the editor.
             _ => {}
         }
@@ -35,42 +40,46 @@ pub(super) fn edit(lab: &mut Lab, edit: TableMsg) {
 }
 
 /// Handles a message to the open editor.
-fn edit_table(lab: &mut Lab, edit: TableMsg) {
-    let has_sites = !lab.player.timeline().world().settings().sites.is_empty();
-    let Some(editor) = lab.editor.as_deref_mut() else { return };
+fn edit_table(
+    state: &mut Option<Box<Editor>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    edit: TableMsg,
+) {
+    let has_sites = !player.timeline().world().settings().sites.is_empty();
+    let Some(editor) = state.as_deref_mut() else { return };
     let is_paste_box_open = editor.text.is_some();
     if matches!(
         edit,
         TableMsg::Preset(_) | TableMsg::Paste(_) | TableMsg::Choose(_) | TableMsg::Clear
     ) {
-        lab.work.edit = Edit::Replace;
+        requests.push(Request::MarkEdit(Edit::Replace));
     } else if edit != TableMsg::Close {
-        lab.work.edit = Edit::Type;
+        requests.push(Request::MarkEdit(Edit::Type));
     }
 
     match edit {
-        TableMsg::Open | TableMsg::OpenInitial | TableMsg::Show(_) => {}
+        TableMsg::Open | TableMsg::OpenInitial | TableMsg::OpenFromNote(_) | TableMsg::Show(_) => {}
         TableMsg::Close if is_paste_box_open => {
             editor.text = None;
             editor.pasted = None;
         }
         TableMsg::Close => {
-            if let Some(note) = editor.left_note {
-                lab.player.playback.go_to_note(note);
-            }
-            lab.editor = None;
+            requests.extend(editor.left_note.map(Request::GoToNote));
+            *state = None;
         }
-        TableMsg::Run => lab.run_table(),
+        TableMsg::Run => requests.push(Request::RunTable),
         TableMsg::Search => {
             let (server, index) = editor.cursor;
-            lab.run_table();
-            ask_about(lab, server, index);
-            let is_typed = false;
-            lab.resume_search("search.loss", is_typed);
+            requests.extend([
+                Request::RunTable,
+                Request::Send(Msg::Table(TableMsg::Select(server, index))),
+                Request::Send(Msg::Search(SearchMsg::loss())),
+            ]);
         }
         TableMsg::Key(key) => {
             let result = editor.press(&key);
-            report(lab, result);
+            report(player, requests, result);
         }
         TableMsg::Select(server, index) => editor.select(server, index),
         TableMsg::Preset(position) => {
@@ -78,14 +87,14 @@ fn edit_table(lab: &mut Lab, edit: TableMsg) {
             editor.load(logs.split(' ').map(preset_row).collect());
         }
         TableMsg::Servers(_) if has_sites => {
-            let why = text!(lab.player.language, "hint-sites-decide");
-            lab.player.notices.show(Notice::Refused(why.to_owned()));
+            let why = text!(player.language, "hint-sites-decide");
+            requests.push(Request::refuse(why));
         }
         TableMsg::Servers(count) => editor.set_servers(count),
         TableMsg::Clear => editor.load(vec![InitialRow::default(); editor.servers.into()]),
         TableMsg::Row(edit) => {
             let result = editor.edit_row(edit);
-            report(lab, result);
+            report(player, requests, result);
         }
         TableMsg::Note(text) => {
             editor.note = text;
@@ -111,10 +120,10 @@ fn edit_table(lab: &mut Lab, edit: TableMsg) {
 }
 
 /// Shows why an input was not used, or removes the notice about an earlier one.
-fn report(lab: &mut Lab, result: Result<(), InputError>) {
-    let language = lab.player.language;
+fn report(player: &Player, requests: &mut Vec<Request>, result: Result<(), InputError>) {
+    let language = player.language;
     let why = match result {
-        Ok(()) => return lab.player.notices.dismiss(),
+        Ok(()) => return requests.push(Request::DismissNotice),
         Err(InputError::Term(text)) => {
             text!(language, "table-bad-term", max = u8::MAX, text = text)
         }
@@ -129,7 +138,7 @@ fn report(lab: &mut Lab, result: Result<(), InputError>) {
             )
         }
     };
-    lab.player.notices.show(Notice::Refused(why));
+    requests.push(Request::refuse(why));
 }
 
 /// A log of a preset, which has one digit for each term.
@@ -139,79 +148,88 @@ fn preset_row(digits: &str) -> InitialRow {
 }
 
 /// Opens the editor with the current logs, or with empty ones if those do not fit.
-fn open_editor(lab: &mut Lab) {
-    let runs_user_code = lab.player.code().is_some();
+fn open_editor(
+    state: &mut Option<Box<Editor>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    left_note: Option<usize>,
+) {
+    let runs_user_code = player.code().is_some();
     if runs_user_code {
         // A user server always starts with an empty log.
-        let why = text!(lab.player.language, "table-needs-core").to_owned();
-        lab.player.notices.show(Notice::Refused(why));
+        let why = text!(player.language, "table-needs-core").to_owned();
+        requests.push(Request::refuse(why));
         return;
     }
-    let world = lab.player.timeline().world();
+    let world = player.timeline().world();
     let servers = world.servers().len() as u8;
     let is_at_start = world.record().number == 0;
-    let (start, note) = match copy_logs(lab.player.timeline()) {
+    let (start, note) = match copy_logs(player.timeline()) {
         // The run's own table has more than the terms: commands, labels and roles.
         Some(_) if is_at_start => {
-            (world.settings().start, note_of(&lab.player.playback.scenario(), lab.player.language))
+            (world.settings().start, note_of(&player.playback.scenario(), player.language))
         }
         Some(copy) => (copy, String::new()),
         None => {
-            lab.player.notices.show(Notice::NotCopied);
+            requests.push(Request::Notify(Notice::NotCopied));
             (InitialLogs::default(), String::new())
         }
     };
-    lab.editor = Editor::new(start, servers).map(Box::new);
-    if let Some(editor) = &mut lab.editor {
+    *state = Editor::new(start, servers).map(Box::new);
+    if let Some(editor) = state {
         // Nothing is typed yet, so closing the editor loses nothing.
         editor.is_copy = true;
         editor.note = note;
+        editor.left_note = left_note;
     }
-    lab.player.pace.pause();
-    lab.dialogs.close();
-    lab.player.selected.clear();
-    lab.player.queried_entry = None;
-    lab.player.group_draft = None;
-    lab.drawer.tool = None;
+
+    requests.extend([
+        Request::Pause,
+        Request::CloseDialog,
+        Request::Deselect,
+        Request::QueryEntry(None),
+        Request::CloseDrawer,
+    ]);
 }
 
 /// Asks about an entry; index 0 stands for a server whose log is empty. A second click on an entry deselects it.
-fn ask_about(lab: &mut Lab, server: NodeId, index: usize) {
-    let world = lab.player.timeline().world();
+fn ask_about(player: &Player, requests: &mut Vec<Request>, server: NodeId, index: usize) {
+    let world = player.timeline().world();
     let length = world.server(server).map_or(0, |it| it.node().log().last_index().0 as usize);
     let is_valid = if length == 0 { index == 0 } else { (1..=length).contains(&index) };
-    let is_selected = lab.player.queried_entry == Some((server, index));
-    lab.player.queried_entry = if is_valid && !is_selected { Some((server, index)) } else { None };
-    lab.open_questions();
+    let is_selected = player.queried_entry == Some((server, index));
+    let entry = if is_valid && !is_selected { Some((server, index)) } else { None };
+    requests.push(Request::QueryEntry(entry));
+    requests.extend([Request::Pause, Request::ShowTool(Tool::Find)]);
 }
 
 /// Plays the run that shows an answer.
-fn show_claim(lab: &mut Lab, claim: Claim) {
-    let edited = lab.edited_script().map(Timeline::new);
-    let Ok(question) = LogQuestions::of(edited.as_ref().unwrap_or(lab.player.timeline())) else {
+fn show_claim(
+    state: &mut Option<Box<Editor>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    claim: Claim,
+) {
+    let edited = state.as_ref().map(|editor| Timeline::new(editor.script(player)));
+    let Ok(question) = LogQuestions::of(edited.as_ref().unwrap_or(player.timeline())) else {
         return;
     };
-    let entry = lab.editor.as_ref().map(|it| it.cursor).or(lab.player.queried_entry);
+    let entry = state.as_ref().map(|it| it.cursor).or(player.queried_entry);
     let Some(entry) = entry else { return };
-    let Some(scenario) = witness_scenario(lab, &question, claim, entry) else { return };
+    let Some(scenario) = witness_scenario(player, &question, claim, entry) else { return };
     // The history of a table starts from empty logs, and an edited table is another start.
-    let continues_this_run = edited.is_none() && claim != Claim::ExtraRoles;
-    if continues_this_run {
-        lab.open_branch(scenario);
-    } else {
-        lab.open_run(OpenRequest::scenario(scenario));
-    }
-    lab.play_answer();
+    let continues_run = edited.is_none() && claim != Claim::ExtraRoles;
+    requests.push(Request::PlayAnswer { scenario: Box::new(scenario), continues_run });
 }
 
 /// The run that shows a claim about an entry, with its title, its first note and its last note.
 fn witness_scenario(
-    lab: &Lab,
+    player: &Player,
     question: &LogQuestions<'_>,
     claim: Claim,
     (server, index): (NodeId, usize),
 ) -> Option<Scenario> {
-    let language = lab.player.language;
+    let language = player.language;
     let (witness, texts) = match claim {
         Claim::ExtraRoles => {
             let Occurrence::Possible(witness) = question.occurrence() else { return None };

@@ -1,12 +1,13 @@
 //! The view model of the log editor.
 
-use crate::state::lab::Lab;
 use crate::tools::find::question::model::Answers;
 use crate::tools::table::state::{Analysis, Editor, RowAnswers};
 use playback::messages::paste;
 use raft::{NodeId, NodeSet};
 use scenario::{Pasted, TableReading};
 use sim::{InitialLogs, InitialRow};
+use std::rc::Rc;
+use view_player::Player;
 
 /// The log editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,10 +65,14 @@ pub struct EditorRow {
 const MIN_COLUMNS: usize = 8;
 
 impl EditorView {
-    pub(crate) fn of(lab: &Lab, editor: &Editor) -> Option<Self> {
-        let language = lab.player.language;
-        let analysis = Analysis::shown(lab, editor)?;
-        let servers = lab.edited_script()?.settings.all_servers();
+    pub(crate) fn of(
+        player: &Player,
+        last: Option<&Rc<Analysis>>,
+        editor: &Editor,
+    ) -> Option<Self> {
+        let language = player.language;
+        let analysis = Analysis::shown(player, last, editor)?;
+        let servers = editor.script(player).settings.all_servers();
 
         let mut rows = Vec::new();
         for ((id, stated), answers) in servers.iter().zip(editor.rows()).zip(&analysis.rows) {
@@ -82,7 +87,7 @@ impl EditorView {
             rows,
             columns: (longest + 1).clamp(MIN_COLUMNS, InitialLogs::MAX_ENTRIES),
             cursor: editor.cursor,
-            is_interim: Analysis::is_deferred(lab, editor),
+            is_interim: Analysis::is_deferred(player, last, editor),
             is_possible: analysis.is_possible,
             verdict: analysis.verdict.clone(),
             marked: analysis.marked.clone(),

@@ -1,19 +1,19 @@
-//! Watch what happened: the story as a lesson. It plays in a store of its own, so the run cannot change.
+//! Watch what happened: the story as a lesson. It plays in a player of its own, so the run cannot change.
 //!
-//! `Narrator::walkthrough` chooses rows and words them as notes. The inner store plays a copy of the run with those
+//! `Narrator::walkthrough` chooses rows and words them as notes. That player has a copy of the run with those
 //! notes, so links, visits and Undo never see them. Each step has a `StepFocus` from its events, which the stage
 //! marks (`stage/focus.rs`).
 
-use super::state::Walkthrough;
+use super::state::{Walkthrough, WalkthroughMsg};
 use crate::state::effect::Effect;
-use crate::state::lab::Lab;
+use crate::state::request::Request;
 use crate::state::stage::{surroundings, toggle_word};
 use playback::Health;
 use playback::messages::{Narrator, StoryStep};
 use scenario::typography::reading_length;
 use scenario::{Highlight, StageDetail};
 use sim::Time;
-use view_player::choice::{FocusTarget, Tab};
+use view_player::choice::FocusTarget;
 use view_player::stage::Screen;
 use view_player::tools::Moment;
 use view_player::{Player, PlayerMsg, StageSubject};
@@ -24,15 +24,78 @@ const LETTER_MS: f64 = 45.0;
 /// The factor by which the way to the next step is faster than in a lesson.
 const FASTER: f64 = 2.0;
 
-impl Lab {
-    /// Opens the walkthrough at this step.
-    pub(super) fn watch(&mut self, step: usize, is_automatic: bool) -> Option<Effect> {
-        if !self.has_walkthrough() {
-            return None;
+/// Handles a message. `end` is the moment up to which the story is told; none if the run has no story.
+pub(crate) fn handle(
+    state: &mut Option<Box<Walkthrough>>,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    msg: WalkthroughMsg,
+    end: Option<Moment>,
+) -> Option<Effect> {
+    let mut copy = copy_at(player, end?);
+    let (step, is_automatic) = match msg {
+        WalkthroughMsg::Watch(plays) => (0, plays),
+        WalkthroughMsg::ResumeWatching(step) => (step, false),
+        WalkthroughMsg::TurnIntoNotes => {
+            requests.push(Request::WriteNotes(notes(&steps(&mut copy))));
+            requests.push(Request::CloseDialog);
+            return Some(Effect::Focus(FocusTarget::Lesson));
         }
-        self.player.pace.pause();
+    };
 
-        let mut player = self.at_story_end();
+    *state = Some(Box::new(Walkthrough::open(copy, step, is_automatic)));
+    requests.push(Request::Pause);
+    Some(Effect::Focus(FocusTarget::Lesson))
+}
+
+/// Handles a message to the player that the open walkthrough has taken.
+pub(crate) fn control(
+    state: &mut Walkthrough,
+    player: &Player,
+    requests: &mut Vec<Request>,
+    msg: PlayerMsg,
+    end: Option<Moment>,
+) -> Option<Effect> {
+    let step = state.step()?;
+    match msg {
+        PlayerMsg::SetLanguage(language) => {
+            requests.push(Request::SetLanguage(language));
+            let mut copy = copy_at(player, end?);
+            copy.language = language;
+            *state = Walkthrough::open(copy, step, state.is_automatic);
+        }
+        PlayerMsg::Tick(ms) => state.tick(ms),
+        PlayerMsg::PlayOrPause => state.play_or_pause(),
+        // A reader who turns the steps, or asks about a word, keeps their own pace.
+        PlayerMsg::ExplainTerm(word) if state.screen() != Screen::Lab => {
+            state.is_automatic = false;
+            toggle_word(&mut state.word, word, &state.player);
+        }
+        msg => {
+            state.is_automatic = false;
+            state.player.dispatch(msg);
+        }
+    }
+
+    state.stop_at_end();
+    if state.step()? == step { None } else { Some(Effect::UpdateAddress) }
+}
+
+/// A player with a copy of the run, at this moment.
+fn copy_at(player: &Player, Moment { time, record }: Moment) -> Player {
+    let mut playback = player.playback.clone();
+    playback.end_comparison();
+    playback.seek_within(time, record);
+
+    let mut copy = Player::new(playback, player.language, player.toolbox.for_another_run());
+    copy.defers_work = player.defers_work;
+    copy.layout = player.layout.for_another_run();
+    copy
+}
+
+impl Walkthrough {
+    /// Tells the story up to this player's moment, from this step.
+    fn open(mut player: Player, step: usize, is_automatic: bool) -> Self {
         let end = player.moment();
         let steps = steps(&mut player);
         player.playback.write_notes(player.language, notes(&steps));
@@ -41,78 +104,12 @@ impl Lab {
         player.show_notes();
         player.playback.go_to_note(step.min(steps.len() - 1));
 
-        let mut walkthrough = Walkthrough { player, end, is_automatic, read_ms: 0.0, word: None };
+        let mut walkthrough = Self { player, end, is_automatic, read_ms: 0.0, word: None };
         walkthrough.player.set_surroundings(surroundings(walkthrough.screen(), false));
         walkthrough.stop_at_end();
-        self.walkthrough = Some(Box::new(walkthrough));
-        Some(Effect::Focus(FocusTarget::Lesson))
+        walkthrough
     }
 
-    /// Adds the steps to the run as its notes.
-    pub(super) fn turn_steps_into_notes(&mut self) -> Option<Effect> {
-        if !self.has_walkthrough() {
-            return None;
-        }
-
-        let steps = steps(&mut self.at_story_end());
-        let player = &mut self.player;
-        player.playback.write_notes(player.language, notes(&steps));
-        player.playback.show_note_at(player.playback.now());
-        player.revision += 1;
-        player.plan_stage();
-        player.show_panel(Tab::Lesson);
-
-        self.scenario.verdicts = None;
-        self.dialogs.close();
-        Some(Effect::Focus(FocusTarget::Lesson))
-    }
-
-    /// Handles a message that the open walkthrough has taken.
-    pub(super) fn control_walkthrough(&mut self, msg: PlayerMsg) -> Option<Effect> {
-        let walkthrough = self.walkthrough.as_mut()?;
-        let step = walkthrough.step()?;
-
-        match msg {
-            PlayerMsg::SetLanguage(language) => {
-                let is_automatic = walkthrough.is_automatic;
-                self.player.language = language;
-                self.watch(step, is_automatic);
-                return None;
-            }
-            PlayerMsg::Tick(ms) => walkthrough.tick(ms),
-            PlayerMsg::PlayOrPause => walkthrough.play_or_pause(),
-            // A reader who turns the steps, or asks about a word, keeps their own pace.
-            PlayerMsg::ExplainTerm(word) if walkthrough.screen() != Screen::Lab => {
-                walkthrough.is_automatic = false;
-                toggle_word(&mut walkthrough.word, word, &walkthrough.player);
-            }
-            msg => {
-                walkthrough.is_automatic = false;
-                walkthrough.player.dispatch(msg);
-            }
-        }
-
-        walkthrough.stop_at_end();
-        if walkthrough.step()? == step { None } else { Some(Effect::UpdateAddress) }
-    }
-
-    /// A player with a copy of the run, at the moment up to which its story is told.
-    fn at_story_end(&self) -> Player {
-        let received = if self.dialogs.open.is_some() { None } else { self.received };
-        let Moment { time, record } = received.unwrap_or_else(|| self.story_end());
-        let mut playback = self.player.playback.clone();
-        playback.end_comparison();
-        playback.seek_within(time, record);
-
-        let mut copy =
-            Player::new(playback, self.player.language, self.player.toolbox.for_another_run());
-        copy.defers_work = self.player.defers_work;
-        copy.layout = self.player.layout.for_another_run();
-        copy
-    }
-}
-
-impl Walkthrough {
     /// Plays the step, or waits until it has been read.
     fn tick(&mut self, ms: f64) {
         let player = &mut self.player;
@@ -172,7 +169,7 @@ fn steps(player: &mut Player) -> Vec<StoryStep> {
 }
 
 /// The steps as notes. Each has `mark` lines, so that the stage guesses nothing from its words.
-fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Highlight>)> {
+fn notes(steps: &[StoryStep]) -> Vec<(Time, String, Vec<Highlight>)> {
     let mut notes = Vec::new();
     for StoryStep { time, text, focus } in steps {
         let mut marks: Vec<Highlight> =
@@ -187,7 +184,7 @@ fn notes(steps: &[StoryStep]) -> Vec<(Time, &str, Vec<Highlight>)> {
             marks.push(Highlight::Client);
         }
         marks.extend([StageDetail::Store, StageDetail::Reply].map(Highlight::Hide));
-        notes.push((*time, text.as_str(), marks));
+        notes.push((*time, text.clone(), marks));
     }
     notes
 }

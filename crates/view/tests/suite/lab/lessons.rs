@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::support::in_lab;
+use crate::support::run_view;
 use std::rc::Rc;
 use view::tools::{ScenarioMsg, ShareMsg};
 use view_player::PlayerMsg;
@@ -28,7 +29,7 @@ fn a_lesson_goes_on_at_the_readers_pace_and_can_be_left_and_taken_up() {
             Page::of(&lab, false).lesson.map(|lesson| lesson.note_number),
             Some(first.of - 1)
         );
-        let up = Page::of(&lab, false).run().cluster.servers.clone().into_iter();
+        let up = run_view(&lab).cluster.servers.clone().into_iter();
         let up = up.rev().find(|server| server.role != RoleKind::Down).expect("a server is up");
         lab.dispatch(PlayerMsg::Act(ServerAction::Crash(up.id).into()));
         assert!(Page::of(&lab, false).lesson.is_some_and(|lesson| lesson.has_diverged));

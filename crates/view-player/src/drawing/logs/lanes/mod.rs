@@ -15,7 +15,7 @@ use crate::drawing::shape::Shape;
 use crate::geometry::Point;
 use crate::panel::logs::lanes::{LogLane, ScreenSpeed};
 use crate::panel::logs::table::LogTable;
-use crate::state::player::Player;
+use crate::state::player::AnyPlayer;
 use canvas::Canvas;
 pub use canvas::{LANE_HEIGHT, LaneDrawing};
 use raft::{Index, NodeId};
@@ -34,9 +34,9 @@ pub struct LanesDrawing {
 }
 
 impl LanesDrawing {
-    /// The lanes at the moment that the store shows.
+    /// The lanes at the moment that the player shows.
     #[must_use]
-    pub fn of(player: &Player, table: &LogTable, speed: ScreenSpeed) -> Self {
+    pub fn of(player: &AnyPlayer, table: &LogTable, speed: ScreenSpeed) -> Self {
         let lanes = LogLane::all(player, table, speed);
         let mut drawing = Self::default();
         for lane in &lanes {

@@ -4,9 +4,8 @@
 //! `sync.rs` then brings the results and the workers in line, so Undo, Back and a reload need nothing of their own.
 
 pub(crate) mod deployment;
-pub(crate) mod lab;
 pub(crate) mod state;
-pub(super) mod sync;
-pub(super) mod update;
+pub(crate) mod sync;
+pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod worker;

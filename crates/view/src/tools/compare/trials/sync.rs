@@ -3,59 +3,63 @@
 use super::state::{Refusal, Results, TrialsState, Work};
 use super::worker::{TrialBatch, TrialTask};
 use crate::state::effect::Effect;
-use crate::state::lab::Lab;
-use crate::state::msg::Msg;
+use crate::state::request::Request;
+use crate::tools::compare::state::CompareState;
 use playback::failover::{Options, Study};
 use playback::messages::failover::Report;
 use scenario::{Comparison, Language, UnrealProfile};
 use std::rc::Rc;
-use view_player::Notice;
-use view_player::choice::Tool;
+use view_player::{Notice, Player};
 
 /// Updates the results, and starts or stops the workers. They run only while their results are shown.
-pub(in crate::tools::compare) fn sync(lab: &mut Lab) -> Option<Effect> {
-    // The page drops the effects of a tool that it is still installing. The waiting message follows at once.
-    if lab.toolbox.waiting().any(|msg| matches!(msg, Msg::Compare(_) | Msg::Trials(_))) {
-        return None;
-    }
-
-    let is_shown = lab.shown_tool() == Some(Tool::Compare) && !lab.compare.trials.words.is_empty();
+pub(crate) fn sync(
+    state: &mut CompareState,
+    player: &Player,
+    user_text: Option<&str>,
+    requests: &mut Vec<Request>,
+    is_open: bool,
+) -> Option<Effect> {
+    let is_shown = is_open && !state.trials.words.is_empty();
 
     // The moment that a link is still seeking can be the end of its scenario.
-    if is_shown && !lab.player.is_seeking() {
-        update_study(lab);
+    if is_shown && !player.is_seeking() {
+        update_study(state, player, user_text, requests);
     }
-    if let Some(results) = &mut lab.compare.trials.results
+    if let Some(results) = &mut state.trials.results
         && is_shown
     {
-        results.update_report(lab.player.language);
+        results.update_report(player.language);
     }
-    lab.compare.trials.update_workers(is_shown)
+    state.trials.update_workers(is_shown)
 }
 
 /// Plans the study again if its options or its script have changed. Trials of an unchanged plan are kept.
-fn update_study(lab: &mut Lab) {
-    let state = &mut lab.compare.trials;
-    let old = state.results.take();
-    let (scenario, written_end) = match state.origin.as_ref().and_then(|visit| visit.scenario()) {
+fn update_study(
+    state: &mut CompareState,
+    player: &Player,
+    user_text: Option<&str>,
+    requests: &mut Vec<Request>,
+) {
+    let trials = &mut state.trials;
+    let old = trials.results.take();
+    let (scenario, written_end) = match trials.origin.as_ref().and_then(|visit| visit.scenario()) {
         Some(scenario) => (scenario, old.as_ref().and_then(|old| old.written_end)),
-        None => (
-            lab.player.playback.scenario(),
-            lab.player.playback.lesson().map(|lesson| lesson.scenario.end),
-        ),
+        None => {
+            (player.playback.scenario(), player.playback.lesson().map(|lesson| lesson.scenario.end))
+        }
     };
 
-    let (mut options, invalid) = Options::from_words(&state.words);
+    let (mut options, invalid) = Options::from_words(&trials.words);
     if let Some(word) = invalid.first() {
-        lab.player.notices.show(Notice::BadViewOption((*word).to_owned()));
+        requests.push(Request::Notify(Notice::BadViewOption((*word).to_owned())));
     }
-    if let Some(results) = old.as_ref().filter(|old| old.words == state.words) {
+    if let Some(results) = old.as_ref().filter(|old| old.words == trials.words) {
         if results.script == scenario.script && results.written_end == written_end {
-            state.results = old;
+            trials.results = old;
             return;
         }
         // These words were about the previous script.
-        if state.origin.is_none() {
+        if trials.origin.is_none() {
             options.until = None;
         }
     }
@@ -67,7 +71,7 @@ fn update_study(lab: &mut Lab) {
 
     // A stored run has an earlier revision than its text, and keeps its plot.
     let revision = scenario.script.settings.revision;
-    let text = lab.scenario.user_text.as_deref().filter(|text| {
+    let text = user_text.filter(|text| {
         scenario::parse(text).is_ok_and(|own| own.script.settings.revision == revision)
     });
     let mut study = match text.and_then(UnrealProfile::in_text) {
@@ -75,13 +79,13 @@ fn update_study(lab: &mut Lab) {
         None => Study::new(&scenario, options).map_err(Refusal::Obstacle),
     };
     if let Ok(study) = &mut study {
-        state.words = study.options.words();
+        trials.words = study.options.words();
         if let Some(Ok(old)) = old.map(|old| old.study) {
             study.reuse(&old);
         }
     }
-    state.results = Some(Box::new(Results {
-        words: state.words.clone(),
+    trials.results = Some(Box::new(Results {
+        words: trials.words.clone(),
         script: scenario.script,
         written_end,
         study,

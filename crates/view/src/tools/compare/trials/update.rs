@@ -2,56 +2,63 @@
 
 use super::state::{TrialsMsg, Work};
 use crate::state::effect::Effect;
-use crate::state::lab::Lab;
-use crate::state::work::{Edit, Identity};
+use crate::state::request::Request;
+use crate::tools::compare::state::CompareState;
+use playback::OpenRequest;
 use playback::failover::{Measure, Options, Outage, Study};
 use playback::messages::failover::{Example, csv_header, csv_row};
-use playback::{OpenRequest, Playback, Visit};
 use scenario::link::LinkError;
-use scenario::{Change, RunSource, UnrealProfile, link};
+use scenario::{Change, UnrealProfile, link};
 use sim::Time;
 use view_player::choice::{FocusTarget, Tool};
-use view_player::{Notice, Selection};
+use view_player::{Notice, Player, Selection};
 
-pub(in crate::tools::compare) fn handle(lab: &mut Lab, msg: TrialsMsg) -> Option<Effect> {
+pub(crate) fn handle(
+    state: &mut CompareState,
+    player: &Player,
+    user_text: Option<&str>,
+    address: &str,
+    requests: &mut Vec<Request>,
+    msg: TrialsMsg,
+) -> Option<Effect> {
     match msg {
-        TrialsMsg::Show(true) => show_many(lab),
+        TrialsMsg::Show(true) => show_many(state, player, requests),
         TrialsMsg::Show(false) => {
-            lab.compare.draft = None;
-            lab.compare.trials.words.clear();
+            state.draft = None;
+            state.trials.words.clear();
         }
-        TrialsMsg::Resume => lab.compare.trials.results.as_mut()?.work = Work::Waiting,
-        TrialsMsg::Cancel => lab.compare.trials.results.as_mut()?.work = Work::Cancelled,
-        TrialsMsg::Failed => lab.compare.trials.results.as_mut()?.work = Work::Failed,
-        TrialsMsg::Played(batch) => lab.compare.trials.receive(batch),
-        TrialsMsg::Plot(measure) => change_options(lab, |options| options.measure = measure),
-        TrialsMsg::FailSite(site) => change_options(lab, |options| options.site = site),
+        TrialsMsg::Resume => state.trials.results.as_mut()?.work = Work::Waiting,
+        TrialsMsg::Cancel => state.trials.results.as_mut()?.work = Work::Cancelled,
+        TrialsMsg::Failed => state.trials.results.as_mut()?.work = Work::Failed,
+        TrialsMsg::Played(batch) => state.trials.receive(batch),
+        TrialsMsg::Plot(measure) => change_options(state, |options| options.measure = measure),
+        TrialsMsg::FailSite(site) => change_options(state, |options| options.site = site),
         TrialsMsg::FailSelectedSite => {
-            let Some(Selection::Site(position)) = lab.player.selected.selection else {
+            let Some(Selection::Site(position)) = player.selected.selection else {
                 return None;
             };
-            show_many(lab);
-            change_options(lab, |options| options.site = Some(position));
+            show_many(state, player, requests);
+            change_options(state, |options| options.site = Some(position));
             return Some(Effect::Focus(FocusTarget::Drawer));
         }
         TrialsMsg::ToggleChoices => {
-            lab.compare.draft = None;
-            lab.compare.trials.shows_choices ^= true;
+            state.draft = None;
+            state.trials.shows_choices ^= true;
         }
-        TrialsMsg::Remove(position) => change_options(lab, |options| {
+        TrialsMsg::Remove(position) => change_options(state, |options| {
             if position < options.changes.len() {
                 options.changes.remove(position);
             }
         }),
-        TrialsMsg::Open(example, measure) => open_trial(lab, example, measure),
-        TrialsMsg::Return => return_to_origin(lab),
-        TrialsMsg::UseRealProfile => use_real_profiles(lab),
-        TrialsMsg::CopyLink => match lab.compare.trials.study()?.fragment() {
-            Some(fragment) => return Some(Effect::Copy(format!("{}#{fragment}", lab.address))),
-            None => lab.player.notices.show(Notice::NoLink(LinkError::TooLong)),
+        TrialsMsg::Open(example, measure) => open_trial(state, requests, example, measure),
+        TrialsMsg::Return => requests.push(Request::LeaveTrial(state.trials.origin.take()?)),
+        TrialsMsg::UseRealProfile => use_real_profiles(state, player, user_text, requests),
+        TrialsMsg::CopyLink => match state.trials.study()?.fragment() {
+            Some(fragment) => return Some(Effect::Copy(format!("{}#{fragment}", address))),
+            None => requests.push(Request::Notify(Notice::NoLink(LinkError::TooLong))),
         },
         TrialsMsg::SaveCsv => {
-            let text = csv(lab.compare.trials.study()?, &lab.address);
+            let text = csv(state.trials.study()?, address);
             return Some(Effect::Save("failover.csv".to_owned(), text));
         }
     }
@@ -59,23 +66,23 @@ pub(in crate::tools::compare) fn handle(lab: &mut Lab, msg: TrialsMsg) -> Option
 }
 
 /// Opens the tool with many runs. They keep the last options, and take over the difference of two compared runs.
-fn show_many(lab: &mut Lab) {
-    lab.player.pace.pause();
-    lab.drawer.is_wide = true;
-    lab.drawer.tool = Some(Tool::Compare);
-    lab.compare.draft = None;
+fn show_many(state: &mut CompareState, player: &Player, requests: &mut Vec<Request>) {
+    requests.push(Request::Pause);
+    requests.push(Request::WidenDrawer);
+    requests.push(Request::ShowTool(Tool::Compare));
+    state.draft = None;
 
-    let state = &mut lab.compare.trials;
-    if !state.words.is_empty() {
+    let trials = &mut state.trials;
+    if !trials.words.is_empty() {
         return;
     }
-    state.words = match &state.results {
+    trials.words = match &trials.results {
         Some(results) if results.study.is_ok() => results.words.clone(),
         Some(_) | None => Options::default().words(),
     };
 
-    if let Some(comparison) = lab.player.playback.pair().map(|pair| pair.comparison) {
-        change_options(lab, |options| {
+    if let Some(comparison) = player.playback.pair().map(|pair| pair.comparison) {
+        change_options(state, |options| {
             options.changes = vec![comparison.change];
             options.from = comparison.from;
         });
@@ -83,10 +90,14 @@ fn show_many(lab: &mut Lab) {
 }
 
 /// Adds a variant, in the place of the oldest if there are too many.
-pub(in crate::tools::compare) fn add_difference(lab: &mut Lab, change: Change) {
-    lab.drawer.tool = Some(Tool::Compare);
-    lab.compare.trials.shows_choices = false;
-    change_options(lab, |options| {
+pub(in crate::tools::compare) fn add_difference(
+    state: &mut CompareState,
+    requests: &mut Vec<Request>,
+    change: Change,
+) {
+    requests.push(Request::ShowTool(Tool::Compare));
+    state.trials.shows_choices = false;
+    change_options(state, |options| {
         options.changes.retain(|other| *other != change);
         if options.changes.len() == Options::MAX_CHANGES {
             options.changes.remove(0);
@@ -97,8 +108,13 @@ pub(in crate::tools::compare) fn add_difference(lab: &mut Lab, change: Change) {
 }
 
 /// Corrects the user's text, and opens it in the place of the run.
-fn use_real_profiles(lab: &mut Lab) {
-    let Some(mut text) = lab.scenario.user_text.clone() else { return };
+fn use_real_profiles(
+    state: &mut CompareState,
+    player: &Player,
+    user_text: Option<&str>,
+    requests: &mut Vec<Request>,
+) {
+    let Some(mut text) = user_text.map(str::to_owned) else { return };
     let Ok(written) = scenario::parse(&text) else { return };
     while let Some(unreal) = UnrealProfile::in_text(&text) {
         text = unreal.correct(&text);
@@ -106,18 +122,18 @@ fn use_real_profiles(lab: &mut Lab) {
     let Ok(mut corrected) = scenario::parse(&text) else { return };
 
     // Actions and notes that were added by clicks are not in the text.
-    let mut shown = lab.player.playback.scenario();
+    let mut shown = player.playback.scenario();
     if shown.script != written.script || shown.notes != written.notes {
         shown.script.settings = corrected.script.settings;
         shown.lesson.comparison = corrected.lesson.comparison;
         corrected = shown;
     }
 
-    lab.open_version(OpenRequest::scenario(corrected));
-    lab.player.pace.pause();
-    lab.scenario.user_text = Some(text);
-    lab.drawer.tool = Some(Tool::Compare);
-    change_options(lab, |options| {
+    requests.push(Request::OpenVersion(OpenRequest::scenario(corrected)));
+    requests.push(Request::Pause);
+    requests.push(Request::KeepText(text));
+    requests.push(Request::ShowTool(Tool::Compare));
+    change_options(state, |options| {
         options.until = None;
         for change in &mut options.changes {
             if let Change::Profile(profile) = change {
@@ -127,30 +143,26 @@ fn use_real_profiles(lab: &mut Lab) {
     });
 }
 
-fn change_options(lab: &mut Lab, change: impl FnOnce(&mut Options)) {
-    let words = &mut lab.compare.trials.words;
+fn change_options(state: &mut CompareState, change: impl FnOnce(&mut Options)) {
+    let words = &mut state.trials.words;
     let (mut options, _) = Options::from_words(words);
     change(&mut options);
     *words = options.words();
 }
 
 /// Replaces the run by a trial, through the same link that the CLI prints.
-fn open_trial(lab: &mut Lab, example: Example, measure: Measure) {
-    let series = lab.compare.trials.study().and_then(|study| study.series.get(example.series));
-    let Some(trial) = series.and_then(|it| it.trials.get(example.trial)).cloned() else { return };
+fn open_trial(
+    state: &mut CompareState,
+    requests: &mut Vec<Request>,
+    example: Example,
+    measure: Measure,
+) {
+    let series = state.trials.study().and_then(|study| study.series.get(example.series));
+    let Some(trial) = series.and_then(|it| it.trials.get(example.trial)) else { return };
 
-    // The trials belong to the run without the difference.
-    if lab.player.playback.pair().is_some_and(|pair| pair.is_changed) {
-        lab.player.swap_pair();
-    }
-    let origin = lab.compare.trials.origin.clone().unwrap_or_else(|| origin_of(lab));
-    let link = trial.link.as_ref().and_then(|text| link::decode(text).ok());
-    let (Some(link), Some(_)) = (link, origin.scenario()) else {
-        return lab.player.notices.show(Notice::NoLink(LinkError::TooLong));
+    let Some(link) = trial.link.as_ref().and_then(|text| link::decode(text).ok()) else {
+        return requests.push(Request::Notify(Notice::NoLink(LinkError::TooLong)));
     };
-
-    lab.open_run(RunSource::Link(Box::new(link)));
-    lab.compare.trials.origin = Some(origin);
 
     let outage = example.outage.and_then(|position| trial.outages.get(position));
     let bracket = outage.map(Outage::bracket).or(trial.bracket(measure));
@@ -159,38 +171,8 @@ fn open_trial(lab: &mut Lab, example: Example, measure: Measure) {
         Measure::LatencyBefore | Measure::LatencyAfter => bracket.map(|it| it.period.to),
         Measure::NeedlessElections => trial.first_needless_election,
     };
-    if let Some(time) = example.at.or(time.map(Time)) {
-        lab.player.seek(time);
-    }
-    if let Some(bracket) = bracket {
-        lab.player.show_bracket(bracket);
-    }
-}
-
-/// The user's run with its text and its identity, to which a trial returns.
-fn origin_of(lab: &Lab) -> Box<Visit> {
-    let Identity { run, has_work } = lab.work.of_shown_run();
-    let mut visit = lab.player.playback.visit();
-    visit.text.clone_from(&lab.scenario.user_text);
-    visit.run = Some(run);
-    visit.has_work = has_work;
-    Box::new(visit)
-}
-
-fn return_to_origin(lab: &mut Lab) {
-    let Some(origin) = lab.compare.trials.origin.take() else { return };
-    lab.work.edit = Edit::Open;
-    let Some(playback) = Playback::from_visit(&origin) else {
-        return lab.open_fragment(&origin.fragment);
-    };
-
-    lab.replace(playback);
-    if let Some(run) = origin.run {
-        lab.work.resume(Identity { run, has_work: origin.has_work });
-    }
-    lab.scenario.user_text = origin.text;
-    lab.player.show_notes();
-    lab.player.scroll_window_to_now();
+    let time = example.at.or(time.map(Time));
+    requests.push(Request::OpenTrial { link: Box::new(link), time, bracket });
 }
 
 fn csv(study: &Study, address: &str) -> String {

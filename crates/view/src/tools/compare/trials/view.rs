@@ -2,11 +2,12 @@
 
 use super::deployment::Deployment;
 use super::state::{Refusal, TrialsMsg, Work};
-use crate::state::lab::Lab;
+use crate::tools::compare::state::CompareState;
 use playback::failover::{Measure, Options, Study};
 use playback::messages::failover::{Example, Report, exact_time, grouped, obstacle_reason};
 use scenario::{Language, link, text};
 use std::rc::Rc;
+use view_player::Player;
 use view_player::choice::Theme;
 use view_player::drawing::PlotPoint;
 
@@ -65,11 +66,11 @@ pub struct TrialProgress {
 }
 
 impl TrialsView {
-    pub(crate) fn of(lab: &Lab) -> Self {
-        let state = &lab.compare.trials;
-        let (options, _) = Options::from_words(&state.words);
-        let language = lab.player.language;
-        let refusal = state.results.as_ref().and_then(|results| results.study.as_ref().err());
+    pub(crate) fn of(state: &CompareState, player: &Player, theme: Theme) -> Self {
+        let trials = &state.trials;
+        let (options, _) = Options::from_words(&trials.words);
+        let language = player.language;
+        let refusal = trials.results.as_ref().and_then(|results| results.study.as_ref().err());
         let (obstacle, correction) = match refusal {
             None => (None, None),
             Some(Refusal::Obstacle(obstacle)) => {
@@ -81,34 +82,38 @@ impl TrialsView {
             }
         };
 
-        let seed = lab.player.timeline().branch().script().seed;
+        let seed = player.timeline().branch().script().seed;
         Self {
             label: text!(language, "trials-many", count = grouped(options.seeds as usize)),
-            is_on: !state.words.is_empty(),
-            open_seed: if state.origin.is_some() { Some(seed) } else { None },
+            is_on: !trials.words.is_empty(),
+            open_seed: if trials.origin.is_some() { Some(seed) } else { None },
             obstacle,
             correction,
-            study: StudyView::of(lab),
+            study: StudyView::of(state, player, theme),
         }
     }
 }
 
 impl StudyView {
-    fn of(lab: &Lab) -> Option<Self> {
-        let state = &lab.compare.trials;
-        let study = state.study()?;
-        let results = state.results.as_ref()?;
+    fn of(state: &CompareState, player: &Player, theme: Theme) -> Option<Self> {
+        let trials = &state.trials;
+        let study = trials.study()?;
+        let results = trials.results.as_ref()?;
         let (_, report) = results.report.as_ref()?;
         Some(Self {
-            deployment: Deployment::of(&study.original.settings, lab.player.language),
+            deployment: Deployment::of(&study.original.settings, player.language),
             report: Rc::clone(report),
             has_answer: !study.series[0].trials.is_empty(),
-            progress: TrialProgress::of(study, results.work, lab.player.language),
+            progress: TrialProgress::of(study, results.work, player.language),
             site: study.options.site,
-            open_point: if state.origin.is_some() { open_point(lab, study, report) } else { None },
-            shows_choices: state.shows_choices,
+            open_point: if trials.origin.is_some() {
+                open_point(player, study, report)
+            } else {
+                None
+            },
+            shows_choices: trials.shows_choices,
             can_add: study.options.changes.len() < Options::MAX_CHANGES,
-            theme: lab.theme,
+            theme,
             first_seed: study.original.seed,
         })
     }
@@ -134,8 +139,8 @@ impl StudyView {
 }
 
 /// The point whose trial has the script that is shown.
-fn open_point(lab: &Lab, study: &Study, report: &Report) -> Option<PlotPoint> {
-    let script = lab.player.timeline().branch().script();
+fn open_point(player: &Player, study: &Study, report: &Report) -> Option<PlotPoint> {
+    let script = player.timeline().branch().script();
     let position = usize::try_from(script.seed.wrapping_sub(study.original.seed)).ok()?;
     let curve = study.variants().iter().position(|series| {
         let text = series.trials.get(position).and_then(|trial| trial.link.as_ref());
@@ -144,7 +149,7 @@ fn open_point(lab: &Lab, study: &Study, report: &Report) -> Option<PlotPoint> {
 
     // A row of the steps can open another outage than the plotted one.
     let plotted = study.series[curve].trials[position].bracket(Measure::Failover);
-    let shown = lab.player.bracket;
+    let shown = player.bracket;
     if report.plot.measure == Measure::Failover && shown.is_some() && shown != plotted {
         return None;
     }

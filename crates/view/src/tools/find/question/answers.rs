@@ -1,35 +1,37 @@
 //! The answers that the logs give about a server and an entry, and the questions that they leave to the searches.
 
-use crate::state::lab::Lab;
 use crate::tools::find::question::model::{Answers, SearchView};
+use crate::tools::find::question::state::Searches;
 use playback::messages::{entry, search, table};
 use raft::{Index, LogPosition, NodeId};
 use scenario::{Language, key, text};
 use sim::Timeline;
 use sim_search::{Goal, LogQuestions, LossAnswer, Unsupported, is_safely_committed};
+use view_player::Player;
 
-fn selected_command(lab: &Lab) -> Option<String> {
-    let (id, index) = lab.player.queried_entry?;
+fn selected_command(player: &Player) -> Option<String> {
+    let (id, index) = player.queried_entry?;
     let index = Index(index as u64);
-    let node = lab.player.timeline().world().server(id)?.node();
+    let node = player.timeline().world().server(id)?.node();
     Some(entry::label(node, index, &node.log().entry(index)?.payload, ToString::to_string))
 }
 
 impl Answers {
     /// The answers about the moment of a run, and about the entry that was selected in it.
-    pub(crate) fn of(lab: &Lab) -> Self {
+    pub(crate) fn of(searches: &Searches, player: &Player) -> Self {
         const SAFETY: Goal = Goal::Violation(None);
-        if lab.player.is_moving() {
+        if player.is_moving() {
             return Self {
-                searches: vec![SearchView::new(SAFETY, lab.player.language)],
+                searches: vec![SearchView::new(SAFETY, player.language)],
                 ..Self::default()
             };
         }
 
-        let about = |entry| Self::in_run(lab.player.timeline(), entry, lab.player.language);
-        let (answers, goals) = lab.player.queried_entry.map(about).unwrap_or_default();
-        let searches = goals.into_iter().chain([SAFETY]).map(|it| SearchView::of(lab, it));
-        Self { searches: searches.collect(), command: selected_command(lab), ..answers }
+        let about = |entry| Self::in_run(player.timeline(), entry, player.language);
+        let (answers, goals) = player.queried_entry.map(about).unwrap_or_default();
+        let searches =
+            goals.into_iter().chain([SAFETY]).map(|it| SearchView::of(searches, player, it));
+        Self { searches: searches.collect(), command: selected_command(player), ..answers }
     }
 
     /// The answers from the logs of a run, and the questions that they leave open.

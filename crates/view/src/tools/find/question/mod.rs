@@ -4,6 +4,6 @@ pub(crate) mod answers;
 pub(crate) mod model;
 pub(crate) mod state;
 pub(crate) mod story;
-pub(super) mod update;
+pub(crate) mod update;
 pub(crate) mod view;
 pub(crate) mod worker;

@@ -1,4 +1,4 @@
-//! The answers as the page shows them. The log editor keeps its last ones in the store.
+//! The answers as the page shows them. The log editor keeps its last ones in the lab.
 
 use sim_search::Goal;
 

@@ -31,6 +31,11 @@ pub enum SearchMsg {
 }
 
 impl SearchMsg {
+    /// Starts the search for a run that loses the queried entry, if the tool offers it.
+    pub(crate) fn loss() -> Self {
+        Self::StartFromAddress { option: "search.loss".to_owned(), is_from_address_bar: false }
+    }
+
     pub(crate) const fn class(&self) -> MsgClass {
         match self {
             Self::StartFromAddress { .. } | Self::Stop => RUN,

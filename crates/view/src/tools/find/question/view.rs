@@ -1,13 +1,14 @@
 //! The answer of the searches to one question.
 
-use crate::state::lab::Lab;
 use crate::tools::find::question::model::{SearchButton, SearchView};
+use crate::tools::find::question::state::Searches;
 use crate::tools::find::question::story::Story;
 use playback::messages::{search, table};
 use scenario::typography::join;
 use scenario::{Language, Scenario, key, rows, text};
 use sim::Timeline;
 use sim_search::{Answer, Goal, Obstacle, Report, obstacle, refusal};
+use view_player::Player;
 
 /// The most steps that are listed.
 const MAX_STEPS: usize = 5;
@@ -104,13 +105,11 @@ impl SearchView {
         }
     }
 
-    pub(crate) fn of(lab: &Lab, goal: Goal) -> Self {
-        let timeline = lab.player.timeline();
-        let language = lab.player.language;
-        match lab.searches.of(goal) {
-            Some(it) => {
-                Self::answered(timeline, goal, (&it.report, lab.searches.runs(goal)), language)
-            }
+    pub(crate) fn of(searches: &Searches, player: &Player, goal: Goal) -> Self {
+        let timeline = player.timeline();
+        let language = player.language;
+        match searches.of(goal) {
+            Some(it) => Self::answered(timeline, goal, (&it.report, searches.runs(goal)), language),
             None => Self::unanswered(timeline, goal, language),
         }
     }

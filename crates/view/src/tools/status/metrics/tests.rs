@@ -1,11 +1,12 @@
 //! The plots agree with the run, bar by bar.
 
 use super::*;
+use crate::state::lab::Lab;
 use view_player::PlayerMsg;
 use view_player::choice::Theme;
 
 fn shown(lab: &Lab) -> MetricsView {
-    MetricsView::of(lab)
+    MetricsView::of(&lab.player)
 }
 
 /// A cluster that wrote ten values, one after the other.

@@ -16,7 +16,7 @@ impl Lab {
             self.player.playback.lesson().is_some_and(|it| !it.scenario.notes.is_empty());
         let has_actions = !self.player.timeline().branch().script().actions.is_empty()
             || self.player.playback.history().mark_of(MarkKind::Fault, 0).is_some();
-        let is_simulated = self.player.playback.log().is_none() && self.editor.is_none();
+        let is_simulated = self.log.is_none() && self.editor.is_none();
         has_actions && !has_notes && is_simulated && self.player.code().is_none()
     }
 
@@ -45,6 +45,15 @@ impl Lab {
         } else {
             Moment { time, record }
         }
+    }
+
+    /// The moment up to which a walkthrough tells the story now; none if the run has none.
+    pub(crate) fn walkthrough_end(&self) -> Option<Moment> {
+        if !self.has_walkthrough() {
+            return None;
+        }
+        let received = if self.dialogs.open.is_some() { None } else { self.received };
+        Some(received.unwrap_or_else(|| self.story_end()))
     }
 
     pub(crate) fn resume_walkthrough(&mut self, step: Option<usize>) {
