@@ -200,8 +200,8 @@ test('a click opens the lesson at that step and in that language, under any path
   const played = await page.locator('.front-server').evaluateAll((all) => all.map((it) => it.ariaLabel));
   assert.equal(played.join('; '), pictured);
   const needed = await page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name));
-  // The playground fetches the card, the algorithm, a violation's story, the tools and the log import in the background.
-  const background = /_(algorithm|card|violation)(?!.*player)|tools|import/;
+  // The playground fetches the card, the dialogs, the algorithm, a violation's story, the tools and the log import in the background.
+  const background = /_(?!.*lab)[\w-]*(algorithm|card|dialogs|violation|tools|import)/;
   assert.deepEqual(needed.filter((it) => !prefetched.includes(it) && !background.test(it)), []);
   assert.deepEqual([watched.consoleErrors, watched.violations, watched.failures], [[], [], []]);
 });

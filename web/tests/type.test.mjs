@@ -102,7 +102,7 @@ test('the lab has its typeface, does not wait for a late one, and does not move 
 test('the typeface breaks no line of the first screen elsewhere', async (t) => {
   const { page, release } = await openHeld(t, '');
   await page.locator('.is-painted .doors').waitFor();
-  await page.waitForFunction(() => document.styleSheets.length > 1);
+  await page.waitForFunction(() => document.adoptedStyleSheets.length > 0);
   const rows = async () => (await boxesOf(page, '.is-painted :is(header, h1, .say, .scene, .doors > *)')).map((it) => [it.y, it.height].map(Math.round));
   const before = await rows();
 
